@@ -13,34 +13,18 @@ from hypothesis.internal.conjecture import providers
 from protocols import catalogue, forget_source
 from tests.support.forked_site import ForkedSite
 from tests.support.installed import InstalledParley, wheel_environment
-from tests.support.published import publish_for_tests
+from tests.support.published import PUBLISHED_SAMPLE, publish_for_tests
+from tests.support.seeds import SEED
 from tests.support.serving import ROOT, SharedSite, Site, once, static_root
-from tests.support.variants import SAMPLE
 
 pytest_plugins = [
     "tests.support.file_times",
     "tests.support.missing_programs",
-    "tests.support.retries",
+    "tests.support.results",
     "tests.support.selection",
 ]
 
-collect_ignore = ["browser"]  # unless it is named; see browser/conftest.py
-
 GOLDEN = Path(__file__).parent / "golden"
-
-# soak: new examples each time. check: a twentieth as many, and always the same.
-SLOW = [HealthCheck.too_slow, HealthCheck.data_too_large]
-settings.register_profile(
-    "soak",
-    deadline=None,
-    max_examples=2_000,
-    print_blob=True,
-    suppress_health_check=SLOW,
-    derandomize=False,  # Hypothesis would switch it on where the variable CI is set
-)
-settings.register_profile(
-    "check", settings.get_profile("soak"), max_examples=100, derandomize=True, database=None
-)
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -50,26 +34,26 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 def pytest_configure(config: pytest.Config) -> None:
     # Whitenoise warns of a folder that is not there, and here a warning is an error.
     (ROOT / "var" / "static").mkdir(parents=True, exist_ok=True)
-    is_soak = config.option.markexpr.startswith("soak")
-    settings.load_profile("soak" if is_soak else "check")
-    if not is_soak:
-        # Hypothesis mixes in the literals of all modules that are imported so far, so the examples
-        # would depend on the tests that ran before. It has no setting for that.
-        providers._get_local_constants = lambda: providers._local_constants
+    settings.register_profile(
+        "parley",
+        deadline=None,
+        max_examples=2_000 if config.getoption("long", False) else 100,
+        print_blob=True,
+        suppress_health_check=[HealthCheck.too_slow, HealthCheck.data_too_large],
+        derandomize=not SEED,
+        database=None,
+    )
+    settings.load_profile("parley")
+    config.option.hypothesis_seed = SEED or None  # its plugin is configured after this file
+    # Hypothesis mixes in the literals of all modules that are imported so far, so the examples
+    # would depend on the tests that ran before. It has no setting for that.
+    providers._get_local_constants = lambda: providers._local_constants
     # Simulations make many objects and hardly a circle: Python would look for some all the time.
     gc.set_threshold(50_000, 20, 20)
 
 
 def pytest_collection_finish() -> None:
     gc.freeze()  # thousands of tests, that stay to the end
-
-
-@pytest.hookimpl(specname="pytest_collection_modifyitems", trylast=True)
-def pytest_start_with_slow_files(items: list[pytest.Function]) -> None:
-    """At the end, a slow file would keep one process busy while the others wait."""
-    marks = ("slow", "real_server")
-    slow_files = {item.path for item in items if any(map(item.get_closest_marker, marks))}
-    items.sort(key=lambda item: item.path not in slow_files)
 
 
 @pytest.fixture(autouse=True)
@@ -81,8 +65,8 @@ def only_the_library_afterwards() -> Iterator[None]:
 
 @pytest.fixture
 def scale(request: pytest.FixtureRequest) -> int:
-    """By how much a campaign is longer than usual: 1, or 10 in ./dev soak."""
-    return 10 if request.config.option.markexpr.startswith("soak") else 1
+    """By how much a campaign is longer than usual: 1, or 10 in the long soak."""
+    return 10 if request.config.option.long else 1
 
 
 @pytest.fixture
@@ -132,15 +116,15 @@ def installed(
 @pytest.fixture(scope="session")
 def published(builds: Path, pytestconfig: pytest.Config) -> Path:
     """A folder from `parley publish`, which was renamed afterwards. Do not change it."""
-    whole = pytestconfig.option.markexpr.startswith("soak")
+    whole = pytestconfig.option.long
     name = "published" if whole else "published-sample"
     return once(builds / name, lambda folder: publish_for_tests(folder, builds, whole=whole))
 
 
 @pytest.fixture
 def unpublished(scale: int) -> frozenset[str]:
-    """The protocols that have no stage in `published`: none in ./dev soak."""
-    return frozenset(catalogue()).difference(SAMPLE) if scale == 1 else frozenset()
+    """The protocols that have no stage in `published`: none in the long soak."""
+    return frozenset(catalogue()).difference(PUBLISHED_SAMPLE) if scale == 1 else frozenset()
 
 
 @pytest.fixture(scope="session")

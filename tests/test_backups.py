@@ -14,7 +14,7 @@ import pytest
 from tests.support.local_servers import PostgresServer
 from tests.support.serving import ROOT
 
-pytestmark = pytest.mark.real_server
+pytestmark = pytest.mark.slow
 
 MANUAL = (ROOT / "docs/deployment.md").read_text("utf-8")
 TABLES = """

@@ -11,7 +11,7 @@ import pytest
 
 from tests.support.database_script import PASSWORD, Account, PasswordServer, parley, script, succeed
 
-pytestmark = pytest.mark.real_server
+pytestmark = pytest.mark.slow
 
 TABLES = """
     CREATE TABLE django_migrations (name text);

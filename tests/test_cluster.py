@@ -22,7 +22,7 @@ from tests.support.child_processes import children_of
 from tests.support.rooms.room_client import Person, new_room, people
 from tests.support.serving import ROOT, environment
 
-pytestmark = pytest.mark.real_server
+pytestmark = pytest.mark.slow
 
 
 class Cluster:

@@ -20,7 +20,7 @@ from tests.support.serving import ROOT, environment, migrate
 from tests.support.short_link_client import request, shorten, target_of
 from tests.support.tunnel import free_port
 
-pytestmark = pytest.mark.real_server
+pytestmark = pytest.mark.slow
 
 DOCKERFILE = (ROOT / "Dockerfile").read_text("utf-8").replace("\\\n", "")
 RUN = "/bully/?n=3"

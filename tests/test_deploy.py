@@ -59,7 +59,7 @@ def test_what_the_image_holds_is_enough(tmp_path: Path):
 
 
 @pytest.mark.parametrize("who", ["cluster", "compose"])
-@pytest.mark.real_server
+@pytest.mark.slow
 def test_nginx_takes_its_configuration(who: str):
     folder = local_servers.short_folder()
     command = local_servers.nginx(folder, "127.0.0.1:21999", ["127.0.0.1:1", "127.0.0.1:2"])
@@ -76,7 +76,7 @@ def test_nginx_takes_its_configuration(who: str):
 
 
 @pytest.mark.parametrize("scheme", ["http", "https"])
-@pytest.mark.real_server
+@pytest.mark.slow
 def test_the_health_check_of_the_proxy_passes_only_if_it_is_ready(scheme: str, tmp_path: Path):
     with socket.create_server(("127.0.0.1", 0)) as free:
         listen = f"127.0.0.1:{free.getsockname()[1]}"

@@ -67,7 +67,7 @@ def test_an_unknown_command_is_refused_with_the_known_ones():
     assert "no ./dev chekc" in done.stderr
 
 
-@pytest.mark.parametrize("command", ["run", "check", "quick", "test", "golden"])
+@pytest.mark.parametrize("command", ["run", "check", "test", "golden"])
 def test_without_root_a_bare_machine_is_asked_only_for_python(
     command: str, clone: Path, bare: Path
 ):
@@ -125,16 +125,23 @@ def with_fake_node(clone: Path) -> str:
     return f"{clone / 'node/bin'}:{os.environ['PATH']}"
 
 
-def fake_tools(clone: Path, failing: str, browser_tests: str = "") -> None:
-    """Let all that a check starts succeed at once, except commands with the word `failing`."""
-    tools = (".venv/bin/python", ".venv/bin/parley", "node/bin/node", "node/bin/npm")
+def fake_tools(clone: Path, failing: str = "nothing", interrupting: str = "nothing") -> None:
+    """Let all that a check starts succeed at once, except commands with one of these words.
+
+    var/calls gets a line for each command."""
+    (clone / "var").mkdir(exist_ok=True)
+    tools = [f".venv/bin/{name}" for name in ("python", "parley", "hadolint")]
+    tools += ["node/bin/node", "node/bin/npm"]
     for tool in (*tools, *(f"node_modules/.bin/{name}" for name in ("biome", "tsc", "knip"))):
         path = clone / tool
         path.parent.mkdir(parents=True, exist_ok=True)
         answers = f"*{failing}*) echo wrong; exit 1;;"
-        answers += f' *changed_pages*) echo "{browser_tests}";;'
-        script(path.parent, path.name, f'case "${{0##*/}} $*" in {answers} esac')
+        answers += f" *{interrupting}*) kill $PPID;;"
+        record = f'echo "seed=$TEST_SEED ${{0##*/}} $*" >>{clone}/var/calls'
+        script(path.parent, path.name, f'{record}; case "${{0##*/}} $*" in {answers} esac')
     (clone / "package-lock.json").touch()
+    (clone / "tests/js").mkdir(parents=True, exist_ok=True)
+    (clone / "tests/js/any.test.js").touch()
 
 
 @pytest.mark.parametrize(
@@ -142,7 +149,7 @@ def fake_tools(clone: Path, failing: str, browser_tests: str = "") -> None:
     [
         ("nothing", r"all \d+ checks passed in \d+ s"),
         ("tsc", r"FAILED after \d+ s: types in JavaScript \(tsc\)"),
-        ("--core-and-changed", r"FAILED after \d+ s: tests of the core and of changed files"),
+        ("--suite?core", r"FAILED after \d+ s: tests of the core and of changed files"),
     ],
 )
 def test_the_last_line_says_what_failed_and_what_was_left_out(failing, verdict, clone: Path):
@@ -153,24 +160,42 @@ def test_the_last_line_says_what_failed_and_what_was_left_out(failing, verdict, 
     assert done.returncode == done.stdout.count("wrong") == (failing != "nothing")
 
 
-@pytest.mark.parametrize(
-    ("failing", "chromium", "said", "status"),
-    [
-        ("test_map.py", "/bin/sh", "s: browser tests of changed scripts; left out", 1),
-        ("test_map.py", "/missing", "cannot run: tests/browser/test_map.py", 0),
-        ("bundle.js", "/bin/sh", "s: static/bundles/ is not stale; left out mypy, the browser", 1),
-    ],
-)
-def test_the_browser_tests_of_changed_scripts_need_chromium_and_current_bundles(
-    failing, chromium, said, status, clone: Path
-):
-    fake_tools(clone, failing, "tests/browser/test_map.py")
-    done = dev("check", folder=clone, CHROMIUM=chromium, PATH=with_fake_node(clone))
-    assert said in done.stdout + done.stderr
-    assert done.returncode == status
+def calls_of(line: str, clone: Path, word: str) -> list[str]:
+    """Run `./dev`, and list the commands with this word that it has started."""
+    (clone / "var/calls").write_text("", "utf-8")
+    dev(*line.split(), folder=clone, PATH=with_fake_node(clone), TEST_SEED="")
+    return [one for one in (clone / "var/calls").read_text("utf-8").splitlines() if word in one]
 
 
-@pytest.mark.parametrize("line", ["check --al", "quick tests"])
+@pytest.mark.slow  # it needs the programs of the full check
+def test_an_interrupted_full_check_goes_on_unless_it_has_finished_or_a_file_has_changed(clone):
+    fake_tools(clone, interrupting="--suite?all")
+    assert calls_of("check --all", clone, "tsc")
+    assert not calls_of("check --all", clone, "tsc")
+    (tests,) = calls_of("check --all", clone, "pytest")
+    assert tests.startswith("seed=0 ")
+    (clone / "new.py").touch()
+    assert calls_of("check --all", clone, "tsc")
+    (clone / re.search(r"--results=(\S+)", tests)[1] / "finished").touch()
+    assert calls_of("check --all", clone, "tsc")
+
+
+@pytest.mark.slow
+def test_the_parts_of_a_soak_share_their_seed_whatever_their_minutes(clone: Path):
+    fake_tools(clone)
+    (first,) = calls_of("soak --minutes 5 tests/story", clone, "pytest")
+    seed, folder = re.match(
+        r"seed=(\d+) .* --results=(\S+) --minutes=5 tests/story$", first
+    ).groups()
+    assert seed != "0"
+    (clone / folder / "seed").write_text("7", "utf-8")
+    (second,) = calls_of("soak tests/story --minutes=9", clone, "pytest")
+    assert second == first.replace(seed, "7").replace("minutes=5", "minutes=9")
+    (clone / folder / "finished").touch()
+    assert not calls_of("soak tests/story", clone, "seed=7 ")
+
+
+@pytest.mark.parametrize("line", ["check --al", "check tests"])
 def test_an_unknown_option_is_refused_before_anything_is_installed(line: str, clone: Path):
     done = dev(*line.split(), folder=clone)
     assert done.returncode == 1

@@ -99,12 +99,12 @@ def assert_serves_stage_editor_and_tour(url: str) -> None:
     assert "bundles/pages-tour." in page_with_files(url, "learn/two-generals/1")
 
 
-@pytest.mark.real_server
+@pytest.mark.slow
 def test_a_wheel_serves_the_stage_the_editor_and_a_tour(server: str):
     assert_serves_stage_editor_and_tour(server)
 
 
-@pytest.mark.real_server
+@pytest.mark.slow
 def test_the_server_searches(server: str):
     assert_searches(server)
 
@@ -118,7 +118,7 @@ def assert_searches(server: str) -> None:
     assert found["line"]["finding"]["verdict"] == "none"
 
 
-@pytest.mark.real_server
+@pytest.mark.slow
 def test_data_are_kept_in_the_users_folder(server: str, installed: InstalledParley):
     data = installed.home / ".local" / "share" / "parley"
     names = {path.name for path in data.iterdir()}
@@ -126,20 +126,20 @@ def test_data_are_kept_in_the_users_folder(server: str, installed: InstalledParl
     assert not any(installed.packages.rglob("*.sqlite3*"))
 
 
-@pytest.mark.real_server
+@pytest.mark.slow
 def test_the_guide_for_authors_is_served(server: str):
     with urllib.request.urlopen(f"{server}write/", timeout=30) as answer:
         assert b'id="tutorial"' in answer.read()
 
 
-@pytest.mark.real_server
+@pytest.mark.slow
 def test_the_command_deletes_a_short_link(server: str, installed: InstalledParley):
     with urllib.request.urlopen(f"{server}s/", b"/raft/", timeout=30) as answer:
         path = json.load(answer)["path"]
     assert installed.parley("delete-short-link", path).startswith(f"Deleted {path}, ")
 
 
-@pytest.mark.real_server
+@pytest.mark.slow
 def test_the_command_backs_up_the_database(server: str, installed: InstalledParley, tmp_path: Path):
     url = f"sqlite:///{installed.home}/.local/share/parley/parley.sqlite3"
     said = run(installed.folder / "bin/parley", "backup", "file", cwd=tmp_path, DATABASE_URL=url)
@@ -147,7 +147,7 @@ def test_the_command_backs_up_the_database(server: str, installed: InstalledParl
 
 
 @pytest.mark.soak
-@pytest.mark.real_server
+@pytest.mark.slow
 def test_a_git_installation_serves_the_stage_the_editor_and_a_tour(statics: Path, tmp_path: Path):
     run(program("git"), "clone", "--quiet", ROOT, "clone", cwd=tmp_path)
     source = f"git+file://{tmp_path}/clone"

@@ -9,7 +9,7 @@ import pytest
 
 from tests.support.local_servers import nginx
 
-pytestmark = pytest.mark.real_server
+pytestmark = pytest.mark.slow
 
 
 class Worker(HTTPServer):

@@ -14,7 +14,7 @@ from tests.support.serving import Site
 QUERY_MAX_CHARS = limits.text_max_chars - len("/raft/?")
 # nginx's default buffer of 4 kB is too small for a redirect at 1,700, and for a page at 3,300.
 LENGTHS = (1_700, 3_300, QUERY_MAX_CHARS)
-SOAK = [pytest.param(n, marks=pytest.mark.soak) for n in range(200, QUERY_MAX_CHARS, 200)]
+SOAK = [pytest.param(n, marks=pytest.mark.long_soak) for n in range(200, QUERY_MAX_CHARS, 200)]
 
 
 @pytest.fixture

@@ -1,4 +1,4 @@
-"""Which tests `./dev check` and `./dev test` choose."""
+"""Which tests `./dev check`, `./dev soak` and `./dev test` choose."""
 
 import os
 import re
@@ -6,6 +6,7 @@ import subprocess
 import sys
 from pathlib import Path
 from types import SimpleNamespace
+from unittest.mock import Mock
 
 import pytest
 from hypothesis import given, settings
@@ -14,13 +15,21 @@ from hypothesis import strategies as st
 import protocols
 from scripts.local_servers import program
 from tests.released.test_runs import SLUGS as RELEASED_SLUGS
+from tests.support.affected_tests import (
+    CORE_FOLDERS,
+    JOURNEY_FILES_MAX,
+    SOURCES_BY_TEST,
+    TABLE,
+    choose,
+    matches,
+)
 from tests.support.changed_files import changed_files
-from tests.support.changed_pages import BROWSER_TESTS_MAX, browser_tests
 from tests.support.changed_scripts import concerns_scripts
-from tests.support.first_check import CORE_FOLDERS, SOURCES_BY_TEST, TABLE, choose, matches
 from tests.support.installed import run
-from tests.support.selection import IS_SHORT_CASE, is_in_first_check
+from tests.support.seeds import SEED
+from tests.support.selection import IS_SHORT_CASE, is_in_first_check, soak_ranks
 from tests.support.serving import ROOT
+from tests.support.variants import SAMPLE, sampled
 
 TREE = {
     "protocols/services/quorums.py": "",
@@ -105,11 +114,13 @@ def test_the_javascript_tests_run_after_a_change_of_what_they_read():
     assert list(filter(concerns_scripts, read + others)) == read
 
 
-def test_a_script_that_needs_a_page_brings_a_few_browser_tests():
-    assert browser_tests(["static/js/map/draw.js"]) == ["tests/browser/test_map.py"]
-    assert browser_tests(["static/js/run/trace.js", "protocols/run.py"]) == []
+def test_a_script_that_needs_a_page_brings_a_few_journeys_and_no_test_of_the_soak():
+    texts = dict.fromkeys((name for name in SOURCES_BY_TEST if "/browser/" in name), "")
     scripts = [path.relative_to(ROOT).as_posix() for path in ROOT.glob("static/js/*/*.js")]
-    assert len(browser_tests(scripts)) == BROWSER_TESTS_MAX
+    files = choose(scripts, texts).files
+    assert len(files) == JOURNEY_FILES_MAX
+    assert all("/journeys/" in name for name in files)
+    assert choose(["playground/features/rooms/views.py"], texts).files == set()
 
 
 def test_the_places_that_the_choice_names_exist():
@@ -117,8 +128,7 @@ def test_the_places_that_the_choice_names_exist():
     for test, patterns in SOURCES_BY_TEST.items():
         place, _, start = test.partition("::")
         assert (ROOT / place).exists(), f"Correct {test} in {TABLE}."
-        end = r"\(" if place.startswith("tests/browser/") else ""
-        has_test = not start or re.search(f"def {start}{end}", (ROOT / place).read_text("utf-8"))
+        has_test = not start or f"def {start}" in (ROOT / place).read_text("utf-8")
         assert has_test, f"Correct {test} in {TABLE}."
         for pattern in patterns:
             assert any(ROOT.glob(pattern)), f"Correct {pattern} in {TABLE}."
@@ -129,17 +139,20 @@ def test_only_two_stars_reach_into_subfolders():
     assert not matches("a/b/c.py", "a/*")
 
 
-def stand_in(name: str, slug: str | None, *marks: str) -> SimpleNamespace:
+def stand_in(name: str, slug: str | None, *marks: str) -> Mock:
     """Make as much of a collected test as the selection reads."""
-    return SimpleNamespace(
+    test = Mock(
         path=ROOT / name,
-        name="test_it",
         stash={IS_SHORT_CASE: "sweep" in marks},
         callspec=SimpleNamespace(params={"slug": slug}),
         fixturenames=[],
         get_closest_marker=lambda mark: mark in marks,
-        iter_markers=lambda: [SimpleNamespace(name=mark) for mark in marks],
+        iter_markers=lambda name=None: [
+            getattr(pytest.mark, one) for one in marks if one != "sweep" and name in (None, one)
+        ],
     )
+    test.name = "test_it"
+    return test
 
 
 @pytest.mark.parametrize(
@@ -155,7 +168,8 @@ def stand_in(name: str, slug: str | None, *marks: str) -> SimpleNamespace:
         (stand_in("tests/kernel/test_run.py", "raft", "slow", "sweep"), True),
         (stand_in("tests/kernel/test_run.py", "raft", "slow"), False),
         (stand_in("tests/kernel/test_run.py", "two-phase-commit", "slow", "sweep"), False),
-        (stand_in("tests/kernel/test_run.py", None, "real_server"), False),
+        (stand_in("tests/kernel/test_run.py", None, "soak"), False),
+        (stand_in("tests/kernel/test_run.py", None, "long_soak"), False),
     ],
 )
 def test_of_a_chosen_file_only_the_short_tests_that_the_change_concerns_run(test, runs: bool):
@@ -176,6 +190,23 @@ def test_of_a_chosen_file_only_the_short_tests_that_the_change_concerns_run(test
 def test_a_change_brings_a_sample_of_its_sweeps_and_the_slow_tests_that_are_named(test, runs: bool):
     changed = ["protocols/story/short_version/ends.py", "protocols/search/undecided/report.py"]
     assert is_in_first_check(test, choose(changed, TREE)) == runs
+
+
+def test_the_soak_begins_with_the_changed_files_tests_that_the_full_check_leaves_out():
+    tests = [
+        stand_in("tests/library/test_raft.py", None, "soak"),
+        stand_in("tests/pictures/test_svg.py", "raft", "soak"),
+        stand_in("tests/library/test_raft.py", None),
+        stand_in("tests/library/test_lies.py", "bully", "soak"),
+        stand_in("tests/library/test_bully.py", None, "soak"),
+    ]
+    ranks = soak_ranks(tests, choose(["protocols/library/raft/rules.py"], TREE))
+    assert [*ranks.values()] == [0, 0, 1, 2, 2]
+
+
+def test_a_sweep_without_a_protocol_of_the_sample_keeps_its_first():
+    assert [bool(case.marks) for case in sampled(["bully", "zab"])] == [False, True]
+    assert [bool(case.marks) for case in sampled(["bully", "raft"])] == [True, False]
 
 
 # --- What git says -----------------------------------------------------------------------------
@@ -245,7 +276,7 @@ def collected(*arguments: str, **environment: str) -> str:
 
 @pytest.mark.slow
 def test_the_core_has_the_scenarios_of_every_protocol_and_a_real_server(tmp_path: Path):
-    tests = collected("--core-and-changed", PATH=str(tmp_path))  # without git
+    tests = collected("--suite=core", PATH=str(tmp_path))  # without git
     for slug in protocols.catalogue():
         assert f"test_golden[{slug}-" in tests
     for slug in RELEASED_SLUGS:
@@ -272,7 +303,33 @@ def test_a_folder_gives_only_its_short_tests(line: str, has_slow_tests: bool):
 
 @pytest.mark.slow
 def test_the_folder_of_the_browser_gives_its_tests_although_none_is_short():
-    assert "test_zoom.py::" in collected("tests/browser", "--ignore-glob=*/test_[!z]*.py")
+    tests = collected("tests/browser", "--ignore-glob=*/test_[!o]*.py")
+    assert "journeys/test_outage.py::" in tests
+    assert "soak/test_old_browsers.py::" in tests
+    assert "test_other_browsers.py::" not in tests
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("line", "protocols_run", "has_fuzzer"),
+    [
+        ("--suite=all", {*SAMPLE}, False),
+        ("--suite=soak", {*SAMPLE}, True),
+        ("--protocol=bully", {"bully"}, False),
+        ("--long", {*protocols.catalogue()}, True),
+    ],
+)
+def test_each_suite_has_its_cases(line: str, protocols_run: set, has_fuzzer: bool, tmp_path: Path):
+    files = ("tests/library/test_campaigns.py", "tests/exams/history/test_history_fuzzing.py")
+    tests = collected(line, *files, PATH=str(tmp_path))  # without git
+    assert {*re.findall(r"::test_rolling_restarts\[(.+)]", tests)} == protocols_run
+    assert ("test_history_fuzzing.py::" in tests) == has_fuzzer
+
+
+@pytest.mark.slow
+def test_a_case_that_is_named_runs_whatever_its_markers():
+    case = "tests/library/test_campaigns.py::test_rolling_restarts[bully]"
+    assert case in collected(case)
 
 
 # --- Chance ------------------------------------------------------------------------------------
@@ -301,5 +358,4 @@ def test_examples_are_the_same_whatever_was_imported(tmp_path: Path, monkeypatch
 
 
 def test_only_the_soak_draws_new_examples():
-    check, soak = map(settings.get_profile, ("check", "soak"))
-    assert (check.derandomize, check.database, soak.derandomize) == (True, None, False)
+    assert (settings().derandomize, settings().database) == (not SEED, None)

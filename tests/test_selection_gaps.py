@@ -8,7 +8,7 @@ from pathlib import PurePosixPath
 
 import pytest
 
-from tests.support.first_check import (
+from tests.support.affected_tests import (
     SOURCES_BY_TEST,
     TABLE,
     choose,

@@ -1,10 +1,11 @@
-"""A real Chromium in front of a real Daphne. These tests run in a pytest of their own
-(`./dev test tests/browser`): Playwright keeps an event loop running in
-the main thread, in which no asynchronous test can run.
+"""A real Chromium in front of a real Daphne.
+
+journeys/ has the tests of `./dev check --all`, and soak/ those that only `./dev soak` runs.
 """
 
+import asyncio
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Generator, Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -34,7 +35,28 @@ COLOUR_RULES = ["color-contrast", "link-in-text-block"]
 # axe leaves out some rules of these levels by default, such as the experimental ones.
 WCAG_AA_TAGS = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22a", "wcag22aa"]
 
+PLAYWRIGHT_LOOP = pytest.StashKey[asyncio.AbstractEventLoop]()
+
 expect.set_options(timeout=PATIENCE_MS)
+
+
+def resume_playwright(config: pytest.Config) -> None:
+    """Playwright marks its event loop as running between its calls too, and then no asynchronous
+    test could run in this process. So the mark is set only while a test of this folder runs."""
+    asyncio._set_running_loop(config.stash.get(PLAYWRIGHT_LOOP, None))
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_setup(item: pytest.Item) -> None:
+    resume_playwright(item.config)
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_teardown() -> Generator[None]:
+    try:
+        return (yield)
+    finally:
+        asyncio._set_running_loop(None)
 
 
 @dataclass
@@ -71,12 +93,14 @@ class Watch:
 
 
 @pytest.fixture(scope="session")
-def browser() -> Iterator[Browser]:
+def browser(pytestconfig: pytest.Config) -> Iterator[Browser]:
     if not chromium_path():
         raise MissingProgram("Chromium")
     with sync_playwright() as playwright:
         browser = launched(playwright, cpu_saving_arguments(playwright))
+        pytestconfig.stash[PLAYWRIGHT_LOOP] = asyncio.get_running_loop()
         yield browser
+        resume_playwright(pytestconfig)
         browser.close()
 
 

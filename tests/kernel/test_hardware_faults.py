@@ -1,7 +1,5 @@
 """Power losses, empty disks and fast or slow clocks: in runs, searches and pictures."""
 
-from random import Random
-
 import pytest
 
 import protocols
@@ -20,6 +18,7 @@ from protocols.story.facts.preset_groups import group_of
 from tests.support.kernel.disk_toy import Client, Disk
 from tests.support.kernel.toys import parse, run
 from tests.support.random_scenarios import random_scenario
+from tests.support.seeds import seeded
 
 POWER_LOSS, EMPTY_DISK, CLOCK = HardwareFault
 
@@ -136,7 +135,7 @@ def test_a_branch_equals_a_fresh_run(kind, monkeypatch):
     monkeypatch.setattr("protocols.run.SNAPSHOT_EVERY", 1)
     monkeypatch.setattr("protocols.frontends.stage.rolling_run.RECENT_SPACING", 1)
     for number in range(60):
-        whole = random_scenario("disk-toy", Random(number))
+        whole = random_scenario("disk-toy", seeded(number))
         for one in whole.do:
             branched, _ = kind(whole.remove(str(one))).finish().branch(whole)
             assert branched.finish().events == Run(whole).finish().events, (whole.text, one)

@@ -49,7 +49,7 @@ def test_the_campaign_is_worth_its_name(slug):
     assert len({run.scenario.text for run in runs}) > len(runs) * 0.9
 
 
-@pytest.mark.soak
+@pytest.mark.long_soak
 @pytest.mark.parametrize("first", SOAK)
 @pytest.mark.parametrize("slug", EVERY)
 def test_two_thousand_scenarios(slug, first):

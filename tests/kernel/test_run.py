@@ -10,9 +10,10 @@ from protocols import Run, Simulation, errors, limits
 from tests.support.kernel.campaign import EVERY, campaign, harsh_scenario
 from tests.support.kernel.toys import office, parse, run, told
 from tests.support.random_scenarios import MAKERS, Occurring, makers
+from tests.support.seeds import seeded
 from tests.support.variants import sampled
 
-BRANCHES = 8  # ./dev soak: a thousand
+BRANCHES = 8  # the long soak has a thousand
 
 
 def same(one, two):
@@ -97,7 +98,7 @@ def branch_and_compare(slug, numbers):
     """Chains of edits, each branched from the run before; says how much was not computed again."""
     spared = 0
     for number in numbers:
-        rng = Random(f"branch {slug} {number}")
+        rng = seeded(f"branch {slug} {number}")
         found = Run(harsh_scenario(slug, number))
         found.extend(rng.choice((50, 300, 9_999)))
         for _ in range(3):
@@ -131,7 +132,7 @@ def test_a_branch_with_the_usual_snapshots(slug):
     assert branch_and_compare(slug, range(1_000, 1_010)) > 0
 
 
-@pytest.mark.soak
+@pytest.mark.long_soak
 @pytest.mark.parametrize("slug", EVERY)
 def test_a_thousand_branches(slug, often):
     branch_and_compare(slug, range(BRANCHES, 1_000))

@@ -5,7 +5,6 @@ The checks read records and annotations, but no sentence, and use nothing of sto
 
 from collections import Counter
 from itertools import combinations
-from random import Random
 
 import pytest
 
@@ -37,7 +36,8 @@ from tests.support.library.random_faults import (
 )
 from tests.support.protocol_facts import facts_of, where_to_say
 from tests.support.reference_client import accounts_of
-from tests.support.variants import in_soak, sampled
+from tests.support.seeds import seeded
+from tests.support.variants import in_long_soak, sampled
 
 pytestmark = pytest.mark.usefixtures("only_situations")
 
@@ -165,7 +165,7 @@ def test_replays_confirm_the_accounts_of_random_runs(slug, scale):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("part", [0, *in_soak(*range(1, PARTS))])
+@pytest.mark.parametrize("part", [0, *in_long_soak(*range(1, PARTS))])
 def test_causes_waits_and_folds_are_true_after_repairs_and_among_many_faults(part, scale):
     checked = Counter()
     for slug in SLUGS[part::PARTS]:
@@ -189,7 +189,8 @@ def test_situations_with_long_names_fit(slug, seed):
 
 
 @pytest.mark.parametrize(
-    "slug", [pytest.param(one, marks=() if one == "raft" else pytest.mark.soak) for one in SLUGS]
+    "slug",
+    [pytest.param(one, marks=() if one == "raft" else pytest.mark.long_soak) for one in SLUGS],
 )
 def test_three_faults_in_ten_minutes_stay_within_the_limit(slug):
     player = Player(slug)
@@ -227,13 +228,13 @@ def test_signed_generals_blame_their_rounds_and_not_their_number():
     assert player.causes.endswith("With 2 rounds, the protocol tolerates only 1 traitor.")
 
 
-@pytest.mark.parametrize("slug", ["raft", "two-phase-commit", *in_soak("bully", "pbft")])
+@pytest.mark.parametrize("slug", ["raft", "two-phase-commit", *in_long_soak("bully", "pbft")])
 def test_early_timeouts_among_random_faults_stay_in_every_replay(slug):
     overlaps = 0
     for seed in range(4):
         player = disturbed(slug, seed)
         timers = [one for one in player.run.events if one.kind == "timer-set"]
-        chosen = Random(seed).choice(
+        chosen = seeded(seed).choice(
             [one for one in timers if one.node in player.run.machine.places]
         )
         node, name, *_ = dict(chosen.more)["timer"].split(".")

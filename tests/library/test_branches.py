@@ -12,7 +12,7 @@ SHARE_HANDLERS = ("raft-kv", "raft-membership")
 
 
 @pytest.mark.slow
-@pytest.mark.soak_or_protocol
+@pytest.mark.soak
 @pytest.mark.parametrize("slug", SLUGS)
 def test_a_preset_or_a_written_test_reaches_each_branch_of_the_handlers(slug):
     slugs = SHARE_HANDLERS if slug in SHARE_HANDLERS else (slug,)

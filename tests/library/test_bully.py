@@ -9,6 +9,7 @@ from tests.support.library.opening import opened
 from tests.support.library.player import Player
 from tests.support.library.reading import inside, since, status
 from tests.support.library.shown import cells_at, head_texts, headline
+from tests.support.seeds import seeded
 
 SLUG = "bully"
 SAFETY = ("one_leader", "highest_leads")
@@ -506,7 +507,7 @@ def test_two_leaders_outlast_the_partition_until_an_election():
 
 def test_with_checks_the_highest_node_leads_after_any_crashes_and_restarts():
     for seed in range(20):
-        rng, faults = random.Random(seed), []
+        rng, faults = seeded(seed), []
         for node in rng.sample("12345", 3):
             tick = rng.randint(1, 20)
             faults += [f"crash:{node}@{tick}", f"recover:{node}@{tick + rng.randint(1, 20)}"]

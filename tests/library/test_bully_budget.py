@@ -63,13 +63,13 @@ def test_crashes_at_any_time_break_nothing(query):
     check_safety(query)
 
 
-@pytest.mark.soak_or_protocol
+@pytest.mark.soak
 @given(troubles())
 def test_one_suspicion_after_the_last_crash_is_enough(query):
     check_a_late_suspicion(query)
 
 
-@pytest.mark.soak
+@pytest.mark.long_soak
 @given(troubles())
 def test_crashes_at_any_time_break_nothing_for_long(query):
     check_safety(query)

@@ -11,6 +11,7 @@ from protocols import Run, errors
 from tests.support.library.opening import opened
 from tests.support.library.player import Player
 from tests.support.library.shown import cells_at, headline, statuses
+from tests.support.seeds import seeded
 
 SLUG = "byzantine-generals"
 LETTER = {"attack": "A", "retreat": "R", None: "-"}
@@ -50,7 +51,7 @@ def reds_among(n, m, order, traitors, count=None, seed=0):
     query = f"n={n} m={m} order={order}"
     base = general(query, *turned)
     mine = [e.message for e in base.events if e.kind == "message-sent" and e.node in traitors]
-    rng = Random(seed)
+    rng = seeded(seed)
     drawn = ([rng.choice(WORDS) for _ in mine] for _ in range(count or 0))
     found = set()
     for words in drawn if count else product(WORDS, repeat=len(mine)):
@@ -303,14 +304,14 @@ def test_inside_the_budget_no_lies_break_anything(n, m, count):
             assert reds_among(n, m, order, traitors, count // 6, seed=n) == set()
 
 
-@pytest.mark.soak
+@pytest.mark.long_soak
 @pytest.mark.parametrize("order", ["attack", "retreat"])
 @pytest.mark.parametrize("traitor", ["0", "1", "4"])
 def test_one_traitor_among_five_under_om_2_breaks_nothing(order, traitor):
     assert reds_among(5, 2, order, traitor) == set()
 
 
-@pytest.mark.soak
+@pytest.mark.long_soak
 @pytest.mark.parametrize("traitors", ["56", "06", "03"])
 def test_two_traitors_among_seven_break_nothing(traitors):
     assert reds_among(7, 2, "attack", traitors, 1_000) == set()

@@ -13,7 +13,7 @@ def last_situation(settings: str, changes: list[str]) -> dict:
     return run.situation_at(len(run.events) - 1)
 
 
-@pytest.mark.soak_or_protocol
+@pytest.mark.soak
 @pytest.mark.slow
 @pytest.mark.usefixtures("only_situations")
 @pytest.mark.parametrize("order", ["attack", "retreat"])

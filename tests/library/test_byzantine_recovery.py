@@ -1,7 +1,6 @@
 """HotStuff, PBFT and Tendermint with endless=1: repairs, safety, and sizes in a long run."""
 
 import json
-from random import Random
 
 import pytest
 
@@ -10,6 +9,7 @@ from protocols import Run
 from tests.support.library.player import Player
 from tests.support.library.progress import progress_of
 from tests.support.library.reading import inside, sends, state
+from tests.support.seeds import seeded
 
 SLUGS = ("hotstuff", "pbft", "tendermint")
 LOG = {"hotstuff": "executed", "pbft": "executed", "tendermint": "commits"}
@@ -82,7 +82,7 @@ def test_all_replicas_restart_with_what_they_have_executed(slug):
 
 def disturbed(slug, strategy, seed):
     """One traitor, while the honest replicas crash and restart, also several at a time."""
-    rng = Random(f"{slug} {strategy} {seed}")
+    rng = seeded(f"{slug} {strategy} {seed}")
     traitor, *honest = rng.sample(replicas(slug), len(replicas(slug)))
     do = [f"traitor:{traitor}:{strategy}@{rng.choice((0, rng.randint(1, 40)))}"]
     do += [request(slug, 12 * k, rng.choice(honest), k) for k in range(1, 7)]
@@ -109,7 +109,7 @@ def test_a_traitor_and_restarts_break_nothing(slug, strategy):
     check_traitor_with_restarts(slug, strategy, 0)
 
 
-@pytest.mark.soak
+@pytest.mark.long_soak
 @pytest.mark.parametrize(("slug", "strategy"), STRATEGIES)
 def test_the_same_in_many_runs(slug, strategy):
     for seed in range(1, 13):

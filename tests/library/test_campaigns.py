@@ -25,7 +25,8 @@ def advice_for(finding):
         )
     return (
         "Correct the protocol, or take the fault out of `tolerates()`. "
-        f"`python -m tests.support.campaigns {slug}` shortens the link."
+        f"`python -m tests.support.campaigns {slug} --seed {campaigns.TEST_SEED}` "
+        "shortens the link."
     )
 
 

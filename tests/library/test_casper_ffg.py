@@ -203,7 +203,7 @@ def outcome_of_attack(seed):
 @pytest.mark.usefixtures("only_situations")
 @pytest.mark.parametrize(
     ("seeds", "conflicts"),
-    [(range(22, 30), 3), pytest.param(range(500), 100, marks=pytest.mark.soak)],
+    [(range(22, 30), 3), pytest.param(range(500), 100, marks=pytest.mark.long_soak)],
 )
 def test_each_conflict_convicts_a_third_of_the_stake_and_no_honest_validator(seeds, conflicts):
     outcomes = Counter(map(outcome_of_attack, seeds))

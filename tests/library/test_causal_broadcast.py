@@ -1,7 +1,6 @@
 """Causal broadcast: who delivers what in which order, and the textbooks' six events with clocks."""
 
 from itertools import combinations, product
-from random import Random
 
 import pytest
 
@@ -11,6 +10,7 @@ from tests.support.library.opening import opened, ran, red
 from tests.support.library.player import Player
 from tests.support.library.reading import inside, sends, state, status
 from tests.support.library.shown import cells_at, head_texts, headline
+from tests.support.seeds import seeded
 
 SLUG = "causal-broadcast"
 
@@ -114,7 +114,7 @@ def test_eleven_pairs_are_ordered_four_concurrent_and_eleven_cuts_consistent():
 
 @pytest.mark.parametrize("seed", range(3))
 def test_any_delay_any_order_any_copies_and_all_deliver_all_in_causal_order(seed):
-    rng, held = Random(seed), 0
+    rng, held = seeded(seed), 0
     for _ in range(25):
         n = rng.randint(2, 6)
         said = "".join(

@@ -9,6 +9,7 @@ from tests.support.library.opening import opened, ran, red
 from tests.support.library.player import Player
 from tests.support.library.reading import inside, sent, state
 from tests.support.library.shown import cells_at, head_texts, headline
+from tests.support.seeds import seeded
 
 SLUG = "chandy-lamport"
 
@@ -144,7 +145,7 @@ def test_the_next_snapshot_records_the_accounts_as_they_are_then():
 @pytest.mark.slow
 def test_snapshots_that_overlap_add_up_while_the_banks_pay():
     for seed in range(15):
-        rng = Random(seed)
+        rng = seeded(seed)
         player = Player(f"{SLUG}/?net=1-5&seed={seed}&live=1&until=1")
         for _ in range(8):
             payer, payee = rng.sample("012", 2)

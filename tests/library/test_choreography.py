@@ -1,7 +1,5 @@
 """Choreography: what one lost event does, what each precaution prevents, and what it costs."""
 
-from random import Random
-
 import pytest
 
 import protocols
@@ -9,6 +7,7 @@ from tests.support.library.player import Player
 from tests.support.library.reading import sends, status
 from tests.support.library.shown import cells_at, headline, status_names
 from tests.support.random_scenarios import random_scenario
+from tests.support.seeds import seeded
 
 SLUG = "choreography"
 EVENTS = (
@@ -267,7 +266,7 @@ def test_slowness_is_harmless_until_something_is_sent_again():
 def random_runs(count):
     """With redelivery, dedup and compensation; whoever crashed comes back and the net is whole."""
     for number in range(count):
-        scenario = random_scenario(SLUG, Random(f"{SLUG} mended {number}"), most=9)
+        scenario = random_scenario(SLUG, seeded(f"{SLUG} mended {number}"), most=9)
         never = "crash:customer@0"  # nothing was ordered
         do = [f"do={one}" for one in scenario.do if str(one) != never]
         at = (600, 1200, 1800)  # a crash after a word may come late

@@ -1,7 +1,6 @@
 """The coffee shop: 35 events for a coffee, and how every order ends when a part fails."""
 
 from itertools import pairwise
-from random import Random
 
 import pytest
 
@@ -11,6 +10,7 @@ from tests.support.library.player import Player
 from tests.support.library.reading import handed_out, histories, sends, state, status
 from tests.support.library.shown import cells_at, headline, status_names
 from tests.support.random_scenarios import random_scenario
+from tests.support.seeds import seeded
 
 SLUG = "coffee-shop"
 STEPS = ("TakePayment", "ReserveIngredients", "Brew", "Serve")
@@ -268,7 +268,7 @@ def test_nobody_answers_where_no_worker_is():
 STORIES = ("", "comes=0", "do=request:inventory:refuse@0", "do=request:customer:cancel@20")
 
 
-@pytest.mark.soak_or_protocol
+@pytest.mark.soak
 @pytest.mark.slow
 @pytest.mark.parametrize("story", STORIES)
 @pytest.mark.parametrize("away", [1, 4, 33])
@@ -289,7 +289,7 @@ def test_the_worker_may_be_killed_at_any_tick(story, away):
             assert len(history(one)) - len(history(plain)) + early in (0, 3), tick
 
 
-@pytest.mark.soak_or_protocol
+@pytest.mark.soak
 @pytest.mark.slow
 @pytest.mark.parametrize("node", ["server", "payment", "barista", "inventory", "notifier"])
 @pytest.mark.parametrize("story", STORIES[:3])
@@ -305,7 +305,7 @@ def test_anybody_else_may_be_killed_at_any_tick(story, node):
 def test_random_mishaps_end_well(scale):
     """Once everybody is back and the network whole, the order is settled."""
     for number in range(60 * scale):
-        scenario = random_scenario(SLUG, Random(f"{SLUG} {number}"), most=9)
+        scenario = random_scenario(SLUG, seeded(f"{SLUG} {number}"), most=9)
         nodes = scenario.protocol.places
         do = [f"do={one}" for one in scenario.do]
         do += [f"do=recover:{node}@{at}" for node in nodes for at in (600, 1200, 1800)]

@@ -1,7 +1,6 @@
 """Durable execution: the history event by event, and what no crash, loss or copy can do to it."""
 
 from itertools import pairwise
-from random import Random
 
 import pytest
 
@@ -11,6 +10,7 @@ from tests.support.library.player import Player
 from tests.support.library.reading import handed_out, histories, sends, state, status
 from tests.support.library.shown import cells_at, headline, status_names
 from tests.support.random_scenarios import random_scenario
+from tests.support.seeds import seeded
 
 SLUG = "durable-execution"
 STEPS = ("ProcessPayment", "ReserveInventory", "ShipOrder", "NotifyCustomer")
@@ -334,7 +334,7 @@ def test_the_worker_may_be_killed_after_any_of_its_words(story):
         survives(story, f"do=crash:worker@{event.message}&do=recover:worker@{event.at + 5}")
 
 
-@pytest.mark.soak_or_protocol
+@pytest.mark.soak
 @pytest.mark.slow
 @pytest.mark.parametrize("node", ["server", "payment", "inventory", "shipping", "notification"])
 @pytest.mark.parametrize("story", STORIES[:4])
@@ -366,7 +366,7 @@ def test_random_mishaps_end_well(scale):
     An attempt has the time of the slowest way there and back.
     """
     for number in range(60 * scale):
-        scenario = random_scenario(SLUG, Random(f"{SLUG} {number}"), most=9)
+        scenario = random_scenario(SLUG, seeded(f"{SLUG} {number}"), most=9)
         do = [f"do={one}" for one in scenario.do if "deploy" not in str(one)]
         back = [f"do=recover:{node}@{at}" for node in scenario.protocol.places for at in BACK]
         base = f"attempts={number % 4}&timeout=9&net=1-4&seed={number}&until=3000&do=heal@600"

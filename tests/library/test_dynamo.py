@@ -1,7 +1,5 @@
 """Dynamo, compared with the paper, an exam question, and causal histories kept as plain sets."""
 
-from random import Random
-
 import pytest
 
 import protocols
@@ -11,6 +9,7 @@ from tests.support.library.opening import opened, ran, red
 from tests.support.library.player import Player
 from tests.support.library.reading import sends, sent, state, status
 from tests.support.library.shown import cells_at
+from tests.support.seeds import seeded
 
 SLUG = "dynamo"
 ITEMS = ("milk", "eggs", "tea", "jam")
@@ -203,7 +202,7 @@ CALM_FROM_TICK = 80
 
 def random_run(number):
     """Requests and faults of all kinds. Then every node restarts, and the network heals."""
-    rng = Random(number)
+    rng = seeded(number)
     servers, clients = rng.randint(3, 6), [f"c{i}" for i in range(1, rng.randint(2, 4))]
     n, ring = rng.randint(1, min(4, servers)), list("abcdef"[:servers])
     nodes = ring + clients
@@ -267,7 +266,7 @@ def check_nothing_is_lost(one):
     [
         pytest.param(range(60), marks=pytest.mark.slow),
         *(
-            pytest.param(range(at, at + 1_000), marks=pytest.mark.soak)
+            pytest.param(range(at, at + 1_000), marks=pytest.mark.long_soak)
             for at in range(0, 10_000, 1_000)
         ),
     ],

@@ -1,7 +1,5 @@
 """Event-driven services: what is lost, doubled or reordered without each guard, and not with it."""
 
-from random import Random
-
 import pytest
 
 import protocols
@@ -9,6 +7,7 @@ from tests.support.library.player import Player
 from tests.support.library.reading import inside, state, status
 from tests.support.library.shown import cells_at, headline, status_names
 from tests.support.random_scenarios import random_scenario
+from tests.support.seeds import seeded
 
 SLUG = "event-driven"
 SAFE = ("no_phantom", "nothing_lost", "once", "in_order", "copies_agree", "no_orphans")
@@ -287,7 +286,7 @@ def test_any_message_may_be_lost_doubled_or_late(story):
 def test_random_bad_luck(scale):
     """With every guard no safety property is red; once all are back, no event is unheard."""
     for number in range(40 * scale):
-        found = random_scenario(SLUG, Random(f"{SLUG} {number}"), most=9)
+        found = random_scenario(SLUG, seeded(f"{SLUG} {number}"), most=9)
         do = "&".join(f"do={one}" for one in found.do)
         pairs = f"story=delete&s=3&consumers={1 + number % 3}&seed={number}&net=1-4"
         try:

@@ -1,13 +1,13 @@
 """Streamlet, Casper FFG and Mysticeti stay safe under all tolerated faults at once."""
 
 import sys
-from random import Random
 
 import pytest
 
 import protocols
 from tests.support.library.reading import inside
 from tests.support.library.twin_attacks import phases, safety_violations
+from tests.support.seeds import seeded
 
 VARIANTS = {
     "streamlet": ("epochs=10", "epochs=9&epoch_ticks=3", "endless=1", "n=5&epochs=8"),
@@ -53,7 +53,7 @@ def timing_faults(random, protocol):
 
 
 def attack(slug, seed, faulty=1):
-    random = Random(seed)
+    random = seeded(seed)
     network = f"seed={seed}&net={random.choice(('1', '1', '1', '1-2'))}&until={TICKS}"
     link = f"{slug}?{random.choice(VARIANTS[slug])}&{network}"
     protocol = protocols.parse(link).protocol
@@ -86,7 +86,7 @@ def test_cached_views_are_those_that_are_computed_anew(slug, monkeypatch):
     assert [*map(shown, links)] == cached
 
 
-@pytest.mark.soak
+@pytest.mark.long_soak
 @each_protocol
 @pytest.mark.parametrize("first", range(0, SOAK_RUNS, PART_RUNS))
 def test_no_attack_violates_safety(slug, first):

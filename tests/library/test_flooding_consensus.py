@@ -1,13 +1,12 @@
 """Flooding consensus: the number of rounds, the timeout, and what breaks agreement."""
 
-from random import Random
-
 import pytest
 
 import protocols
 from protocols import Fault, Run, errors
 from tests.support.library.player import Player
 from tests.support.library.reading import inside, sends, sent, state, status
+from tests.support.seeds import seeded
 
 SLUG = "flooding-consensus"
 FIVE_NODES = "values=4-9-7-8-6&variant=timeout&net=2&d=2"
@@ -174,7 +173,8 @@ def values_in(message):
 
 
 LONG = [
-    pytest.param(range(at, at + 1_000), marks=pytest.mark.soak) for at in range(0, 10_000, 1_000)
+    pytest.param(range(at, at + 1_000), marks=pytest.mark.long_soak)
+    for at in range(0, 10_000, 1_000)
 ]
 
 
@@ -182,6 +182,6 @@ LONG = [
 @pytest.mark.parametrize("seeds", [range(50), *LONG], ids=str)
 def test_random_crashes_within_the_budget_break_nothing(seeds):
     for seed in seeds:
-        one = run_with_tolerated_crashes(Random(seed))
+        one = run_with_tolerated_crashes(seeded(seed))
         assert inside(one), one.scenario.text
         assert set(status(one).values()) == {"holds"}, one.scenario.text

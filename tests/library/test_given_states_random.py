@@ -5,15 +5,15 @@ No oracle reads a history variable, so a variable that is derived wrongly shows 
 
 from collections import Counter, defaultdict
 from itertools import combinations, groupby, product
-from random import Random
 
 import pytest
 
 import protocols
 from protocols import Run, parse
 from tests.support.random_scenarios import Occurring, edited, makers, stirred
+from tests.support.seeds import seeded
 
-COUNTS = [40, pytest.param(2_000, marks=pytest.mark.soak)]
+COUNTS = [40, pytest.param(2_000, marks=pytest.mark.long_soak)]
 
 
 # --- Random states -------------------------------------------------------------------------
@@ -174,7 +174,7 @@ def violated(run, kind="safety"):
 
 
 def random_run(slug, number, bug, *, has_faults=True):
-    rng = Random(f"{slug} {number}")
+    rng = seeded(f"{slug} {number}")
     scenario = parse(f"{slug}/?{CASES[slug][0](rng)}&mutation={bug}&seed={number}&net=1-2")
     if slug != "chandy-lamport":
         scenario = stirred(scenario, rng)

@@ -16,6 +16,7 @@ from tests.support.library.player import Player
 from tests.support.library.reading import inside, sends, sent, state, status
 from tests.support.library.shown import cells_at, head_texts, headline, statuses
 from tests.support.random_scenarios import random_scenario
+from tests.support.seeds import seeded
 
 SLUG = "gossip"
 ROUND = 2  # ticks: a question and its answer
@@ -84,7 +85,7 @@ def test_the_best_schedule_needs_2n_minus_4_calls(n):
     assert inside(one)
 
 
-@pytest.mark.soak_or_protocol
+@pytest.mark.soak
 @pytest.mark.slow
 @pytest.mark.parametrize("n", range(4, 21))
 def test_whichever_call_is_lost_somebody_stays_ignorant(n):
@@ -189,7 +190,7 @@ def test_the_operator_needs_a_place():
 
 def test_knowledge_only_grows(scale):
     for number in range(20 * scale):
-        one = protocols.Run(random_scenario(SLUG, Random(f"grows {number}"))).finish()
+        one = protocols.Run(random_scenario(SLUG, seeded(f"grows {number}"))).finish()
         seen = {}
         for event in one.events:
             state = dict(event.state)

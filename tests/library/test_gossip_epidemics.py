@@ -71,14 +71,14 @@ def test_loss_only_slows_it_down(mode, loss):
     assert agrees(mode, 16, 60, loss)
 
 
-@pytest.mark.soak
+@pytest.mark.long_soak
 @pytest.mark.parametrize("n", [3, 16])
 @pytest.mark.parametrize("mode", ["push", "pull", "push-pull"])
 def test_rounds_until_everybody_knows_over_many_seeds(mode, n):
     assert agrees(mode, n, 2_000)
 
 
-@pytest.mark.soak
+@pytest.mark.long_soak
 @pytest.mark.parametrize("mode", ["push", "pull", "push-pull"])
 def test_sixty_four_nodes(mode):
     assert agrees(mode, 64, 100)

@@ -3,7 +3,6 @@
 from collections import Counter
 from functools import partial
 from itertools import product
-from random import Random
 
 import pytest
 
@@ -12,6 +11,7 @@ from protocols import Run, errors
 from tests.support.library.player import Player
 from tests.support.library.reading import inside, sends, since, state, status
 from tests.support.library.schedules import changes, played
+from tests.support.seeds import seeded
 
 
 def run(query):
@@ -244,7 +244,7 @@ LAST_RECORD_TICK = 20
 
 def random_run(number):
     """Safe settings and short timeouts. Most faults follow a record while it is being copied."""
-    rng = Random(number)
+    rng = seeded(number)
     n, min_isr = rng.choice([(2, 2), (3, 2), (3, 2), (3, 2), (3, 3), (3, 1), (4, 2)])
     fsync = rng.random() < 0.15
     brokers = [f"b{i}" for i in range(1, n + 1)]
@@ -304,7 +304,7 @@ def campaign(numbers):
     return reached
 
 
-@pytest.mark.parametrize("runs", [300, pytest.param(10_000, marks=pytest.mark.soak)])
+@pytest.mark.parametrize("runs", [300, pytest.param(10_000, marks=pytest.mark.long_soak)])
 def test_random_runs_with_safe_settings_lose_no_confirmed_record(runs):
     reached = campaign(range(runs))
     assert min(reached.values()) >= runs // 10, reached

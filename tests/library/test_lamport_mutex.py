@@ -1,7 +1,5 @@
 """Lamport's mutual exclusion: exact costs, one queue everywhere, and what the order is for."""
 
-from random import Random
-
 import pytest
 
 import protocols
@@ -9,6 +7,7 @@ from tests.support.library.entering import asking, entries, everybody, order, re
 from tests.support.library.opening import opened
 from tests.support.library.player import Player
 from tests.support.library.shown import cells_at, head_texts, headline
+from tests.support.seeds import seeded
 
 SLUG = "lamport-mutex"
 
@@ -47,7 +46,7 @@ def test_spared_acknowledgements_save_half_of_them_where_all_ask_at_once(n):
 
 @pytest.mark.parametrize("seed", range(3))
 def test_with_sparing_an_entry_costs_between_2_and_3_times_n_minus_1(seed):
-    rng = Random(seed)
+    rng = seeded(seed)
     for _ in range(15):
         n = rng.randint(2, 5)
         when = [(i, rng.randrange(6)) for i in range(n)]
@@ -105,7 +104,7 @@ def test_the_second_waits_for_a_word_from_the_first_though_it_is_first_in_its_ow
 @pytest.mark.parametrize("spare", [0, 1])
 @pytest.mark.parametrize("seed", range(3))
 def test_any_delay_and_still_one_at_a_time_in_the_order_of_the_stamps(spare, seed):
-    rng = Random(seed)
+    rng = seeded(seed)
     for _ in range(20):
         n = rng.randint(2, 5)
         when = [(rng.randrange(n), rng.randrange(40)) for _ in range(6)]
@@ -116,7 +115,7 @@ def test_any_delay_and_still_one_at_a_time_in_the_order_of_the_stamps(spare, see
 def test_without_order_chance_alone_breaks_it_now_and_then():
     broken = set()
     for seed in (249, 287):
-        rng = Random(seed)
+        rng = seeded(seed)
         when = [(rng.randrange(3), rng.randrange(12)) for _ in range(3)]
         one = run(f"fifo=0&net=1-9&seed={seed}{asking(*when)}")
         assert not one.report()["budget"]["inside"]

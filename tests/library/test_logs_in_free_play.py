@@ -1,13 +1,12 @@
 """What the replicated logs say in free play, and the rules that only free play turns on."""
 
-from random import Random
-
 import pytest
 
 import protocols
 from protocols import Run
 from protocols.kernel.common.errors import Refused
 from tests.support.library.player import Player
+from tests.support.seeds import seeded
 
 
 def said(player):
@@ -124,7 +123,7 @@ def test_a_leader_timeout_must_leave_time_for_a_heartbeat():
 @pytest.mark.parametrize("slug", ["multi-paxos", "kafka", "sentinel"])
 def test_timeouts_and_retries_keep_safety_under_loss_and_crashes(slug):
     for seed in range(8):
-        rng, link = Random(seed), protocols.describe(slug)["free_play"]
+        rng, link = seeded(seed), protocols.describe(slug)["free_play"]
         scenario = protocols.parse(link.replace("seed=1", f"seed={seed}&loss=0.15&net=1-4"))
         nodes, scenario = list(scenario.protocol.places), scenario._replace(until=150)
         asked = str(scenario.do[0]).partition("=")[0]

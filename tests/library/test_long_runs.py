@@ -52,7 +52,7 @@ def growth(scenario, early_ticks, late_ticks):
     return late[0] / early[0], late[1] / early[1]
 
 
-@pytest.mark.soak_or_protocol
+@pytest.mark.soak
 @pytest.mark.parametrize("slug", protocols.catalogue())
 def test_a_late_request_costs_about_as_much_as_an_early_one(slug):
     runs = after_requests(slug, LATE.stop + 1)

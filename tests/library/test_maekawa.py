@@ -2,7 +2,6 @@
 
 from collections import Counter
 from itertools import combinations
-from random import Random
 
 import pytest
 
@@ -11,6 +10,7 @@ from tests.support.library.entering import asking, entries, everybody, order, re
 from tests.support.library.opening import opened
 from tests.support.library.player import Player
 from tests.support.library.shown import cells_at, head_texts, headline
+from tests.support.seeds import seeded
 
 SLUG = "maekawa"
 SIZES = [(2, 3), (3, 7), (4, 13)]
@@ -113,7 +113,7 @@ def test_an_overtaking_inquire_is_beyond_what_is_promised():
 @pytest.mark.parametrize("k", [2, 3, 4])
 @pytest.mark.parametrize("seed", range(3))
 def test_any_delay_and_still_one_at_a_time_and_everybody_gets_in(k, seed):
-    rng = Random(f"{k} {seed}")
+    rng = seeded(f"{k} {seed}")
     for _ in range(25):
         when = [(rng.randrange(k * (k - 1) + 1), rng.randrange(40)) for _ in range(8)]
         one = run(f"k={k}&net=1-12&seed={rng.randrange(999)}{asking(*when)}")

@@ -1,7 +1,7 @@
 """The classic mistakes, found by search: in a small setting, without anybody's help.
 
 tests/golden/bugs/ keeps the link that a search found for each. `./dev golden` searches only where a
-link is missing or no longer shows its bug, and `./dev soak` searches for all.
+link is missing or no longer shows its bug, and `./dev soak --long` searches for all.
 """
 
 from contextlib import suppress

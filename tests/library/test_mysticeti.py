@@ -1,7 +1,6 @@
 """Mysticeti: worked DAGs, a plain model of its commit rules, lies, and catching up."""
 
 from itertools import product
-from random import Random
 
 import pytest
 
@@ -10,6 +9,7 @@ from protocols.story.facts.folds import folds
 from tests.support.library.player import Player
 from tests.support.library.reading import sends, sent, state, status
 from tests.support.library.shown import final_situation
+from tests.support.seeds import seeded
 
 SAFETY = ("agreement", "one_per_slot", "total_order")
 # Each block with the authors of the parents that it omits.
@@ -181,7 +181,7 @@ class Model:
 
 def check_random_dag(seed, authors, rounds=10):
     """Returns the kinds of decisions, as (is committed, is indirect)."""
-    rng, omitted, n = Random(seed), {}, len(authors)
+    rng, omitted, n = seeded(seed), {}, len(authors)
     for number, author in product(range(2, rounds + 1), authors):
         likely = authors + authors[(number - 2) % n]  # the leader twice
         omitted[f"{author}{number}"] = sorted(set(rng.sample(likely, n // 3)) - {author})
@@ -200,8 +200,8 @@ def check_random_dag(seed, authors, rounds=10):
     ("authors", "count"),
     [
         ("ABCD", 12),
-        pytest.param("ABCD", 300, marks=pytest.mark.soak),
-        pytest.param("ABCDEFG", 40, marks=pytest.mark.soak),
+        pytest.param("ABCD", 300, marks=pytest.mark.long_soak),
+        pytest.param("ABCDEFG", 40, marks=pytest.mark.long_soak),
     ],
 )
 def test_faults_build_any_dag_and_the_validators_decide_as_the_model(authors, count):

@@ -44,7 +44,7 @@ def test_two_proposers_finish_phase_1_with_different_acceptors_and_still_agree()
     [
         *((*one, 0) for one in sizes(1, 2)),
         pytest.param(2, 1, 2, 1, marks=pytest.mark.slow),
-        *(pytest.param(*one, 0, marks=pytest.mark.soak) for one in sizes(3)),
+        *(pytest.param(*one, 0, marks=pytest.mark.long_soak) for one in sizes(3)),
     ],
 )
 def test_the_exhaustive_search_finds_a_violation_only_for_unsafe_sizes(n, q1, q2, retries):

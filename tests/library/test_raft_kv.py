@@ -1,6 +1,5 @@
 """The store on Raft: each failure before and after its fix, single rules, and random runs."""
 
-import random
 from collections import Counter
 
 import pytest
@@ -10,6 +9,7 @@ from protocols import Run, errors
 from tests.support.library.opening import ran
 from tests.support.library.player import Player
 from tests.support.library.reading import inside, sends, sent, state, status
+from tests.support.seeds import seeded
 
 S1_LEADS = "do=request:s1:campaign@2"
 WRITES_A = f"{S1_LEADS}&do=request:c1:write:value=a@7"
@@ -474,7 +474,7 @@ def test_free_play_answers_100_requests():
 
 def random_query(seed):
     """Safe settings. Faults hit the first leader while it has requests, and a rival stands."""
-    rng = random.Random(seed)
+    rng = seeded(seed)
     n, reads = rng.choice((3, 3, 3, 3, 3, 3, 4, 5)), rng.choice(("index", "lease"))
     servers = [f"s{i}" for i in range(1, n + 1)]
     switches = (
@@ -527,13 +527,13 @@ def check_random_runs(seeds):
     return reached
 
 
-@pytest.mark.soak_or_protocol
+@pytest.mark.soak
 @pytest.mark.slow
 def test_random_runs_violate_no_safety_property():
     check_random_runs(range(300))
 
 
-@pytest.mark.soak
+@pytest.mark.long_soak
 @pytest.mark.parametrize("first", range(0, 10_000, 1_000))
 def test_ten_thousand_random_runs_violate_no_safety_property(first):
     check_random_runs(range(first, first + 1_000))

@@ -4,7 +4,6 @@ import subprocess
 import sys
 from collections import Counter
 from itertools import groupby
-from random import Random
 
 import pytest
 
@@ -12,6 +11,7 @@ import protocols
 from protocols import Run, errors
 from tests.support.library.branches import ROOT
 from tests.support.library.reading import sends, sent, since, state, status
+from tests.support.seeds import seeded
 
 SLUG = "raft-membership"
 ELECTED = "do=fire:s1.election@2"
@@ -339,15 +339,15 @@ def reached(run):
     }
 
 
-@pytest.mark.soak_or_protocol
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "runs",
-    [pytest.param(300, marks=pytest.mark.slow), pytest.param(10_000, marks=pytest.mark.soak)],
+    [pytest.param(300, marks=pytest.mark.slow), pytest.param(10_000, marks=pytest.mark.long_soak)],
 )
 def test_random_runs_violate_no_safety_property(runs):
     counts = Counter()
     for number in range(runs):
-        run = run_of(random_query(Random(number)))
+        run = run_of(random_query(seeded(number)))
         assert run.report()["budget"]["inside"], run.scenario.text
         assert violated_safety(run) == [], run.scenario.text
         counts.update(reached(run))

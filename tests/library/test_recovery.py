@@ -1,7 +1,6 @@
 """After random faults in free play, a repair repairs or the situation says why it cannot."""
 
 import re
-from random import Random
 
 import pytest
 
@@ -11,6 +10,7 @@ from protocols.kernel.scenario.validation import MENU
 from tests.support.library.optional_parts import has_part
 from tests.support.library.player import Player
 from tests.support.library.progress import FAULTS, progress_of
+from tests.support.seeds import seeded
 from tests.support.variants import sampled
 
 pytestmark = pytest.mark.usefixtures("only_situations")
@@ -48,7 +48,7 @@ def random_fault(player, kind, rng):
 
 def disturbed(slug, seed):
     """The player after one to four faults among requests and repairs, and the faults' kinds."""
-    rng, player = Random(f"{slug} {seed}"), Player(slug)
+    rng, player = seeded(f"{slug} {seed}"), Player(slug)
     menu = [kind for kind in sorted(FAULTS) if MENU[kind] in player.scenario.protocol.faults]
     menu += [kind for kind in ("crash", "crash", "cut", "drop") if kind in menu]
     kinds = rng.choices(menu, k=rng.randint(1, 4)) if menu else []
@@ -165,7 +165,7 @@ def test_a_request_after_all_repairs_is_served_or_the_run_is_stuck(slug):
         check_recovery(slug, seed)
 
 
-@pytest.mark.soak
+@pytest.mark.long_soak
 @pytest.mark.parametrize("slug", SLUGS)
 def test_the_same_in_many_runs(slug):
     for seed in range(RUNS, RUNS_IN_SOAK):

@@ -9,6 +9,7 @@ from protocols.kernel.common.sentences import SITUATION_MAX_CHARS
 from tests.support.library.opening import opened
 from tests.support.library.player import Player
 from tests.support.library.shown import cells_at, headline, statuses
+from tests.support.seeds import seeded
 
 SLUG = "reliable-broadcast"
 
@@ -114,7 +115,7 @@ def lies(rng):
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
 def test_all_or_none_whatever_it_says_and_whatever_comes_first(seed):
-    rng, found = Random(seed), set()
+    rng, found = seeded(seed), set()
     for _ in range(60):
         one = run(f"net=1-9&seed={rng.randrange(10_000)}&do=traitor:0:person{lies(rng)}")
         assert not red(one), one.scenario.text

@@ -1,7 +1,5 @@
 """One order after another in the coffee shop, in durable execution and in the choreography."""
 
-from random import Random
-
 import pytest
 
 import protocols
@@ -10,6 +8,7 @@ from tests.support.library.player import Player
 from tests.support.library.reading import inside, sends, state, status
 from tests.support.library.shown import cells_at
 from tests.support.random_scenarios import Occurring, edited, makers
+from tests.support.seeds import seeded
 
 WORKFLOWS = ["coffee-shop", "durable-execution"]
 SHOPS = [*WORKFLOWS, "choreography"]
@@ -127,7 +126,7 @@ def test_tolerated_faults_violate_no_safety_property_in_any_order(slug):
         base = base.add(f"request:customer:next_order@{tick}")
     undisturbed = Run(base).finish()
     for seed in range(8):
-        here = Occurring(base, undisturbed, Random(seed))
+        here = Occurring(base, undisturbed, seeded(seed))
         run = Run(edited(base, here, makers(type(base.protocol), gentle=True), 6)).finish()
         rows = run.report()["properties"]
         violated = [one for one in rows if (one["type"], one["status"]) == ("safety", "violated")]

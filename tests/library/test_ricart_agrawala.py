@@ -1,7 +1,6 @@
 """Ricart-Agrawala: two messages for each other node, the order of the stamps, one at a time."""
 
 from itertools import pairwise
-from random import Random
 
 import pytest
 
@@ -10,6 +9,7 @@ from tests.support.library.entering import asking, entries, everybody, order, re
 from tests.support.library.opening import opened
 from tests.support.library.player import Player
 from tests.support.library.shown import cells_at, head_texts, headline
+from tests.support.seeds import seeded
 
 SLUG = "ricart-agrawala"
 
@@ -93,7 +93,7 @@ def test_who_asks_first_is_first_once_the_others_have_heard_of_it(at, found):
 @pytest.mark.parametrize("keep", [0, 1])
 @pytest.mark.parametrize("seed", range(3))
 def test_any_delay_any_order_any_copies_and_still_one_at_a_time(keep, seed):
-    rng = Random(seed)
+    rng = seeded(seed)
     for _ in range(25):
         n = rng.randint(2, 5)
         when = [(rng.randrange(n), rng.randrange(40)) for _ in range(6)]

@@ -2,13 +2,13 @@
 
 from collections import Counter
 from functools import partial
-from random import Random
 
 import pytest
 
 import protocols
 from tests.support.library.opening import opened, ran, red
 from tests.support.library.shown import cells_at, headline, status_names
+from tests.support.seeds import seeded
 
 SLUG = "sentinel"
 run, preset = partial(ran, SLUG), partial(opened, SLUG)
@@ -229,7 +229,7 @@ def campaign(count):
     """Checks so many runs, and counts in how many of them each situation occurs."""
     reached = Counter()
     for number in range(count):
-        one = protocols.Run(random_scenario(Random(number))).finish()
+        one = protocols.Run(random_scenario(seeded(number))).finish()
         report = one.report()
         assert report["budget"]["inside"], one.scenario.text
         assert not red(one), one.scenario.text
@@ -238,7 +238,7 @@ def campaign(count):
     return reached
 
 
-@pytest.mark.parametrize("count", [300, pytest.param(10_000, marks=pytest.mark.soak)])
+@pytest.mark.parametrize("count", [300, pytest.param(10_000, marks=pytest.mark.long_soak)])
 def test_random_runs_violate_nothing_and_lose_writes_by_design(count):
     reached = campaign(count)
     for common in ("Ok", "Info", "Promote"):  # confirmations, won elections, promotions
@@ -247,9 +247,9 @@ def test_random_runs_violate_nothing_and_lose_writes_by_design(count):
         assert reached[rare] > count / 15, reached
 
 
-@pytest.mark.parametrize("count", [10, pytest.param(1_000, marks=pytest.mark.soak)])
+@pytest.mark.parametrize("count", [10, pytest.param(1_000, marks=pytest.mark.long_soak)])
 def test_after_random_faults_end_one_master_remains(count):
     for number in range(count):
-        text = random_scenario(Random(number)).text.replace("until=55", "until=400")
+        text = random_scenario(seeded(number)).text.replace("until=55", "until=400")
         rows = protocols.Run(protocols.parse(text)).finish().report()["properties"]
         assert {row["name"]: row["status"] for row in rows}["one_master"] == "holds", text

@@ -342,7 +342,7 @@ def test_one_traitor_breaks_nothing_under_sm_1(n, traitor, order):
     assert reds_among(n, 1, traitor, f"order={order}") == set()
 
 
-@pytest.mark.soak_or_protocol
+@pytest.mark.soak
 @pytest.mark.slow
 @pytest.mark.parametrize("traitors", list(combinations("0123", 2)))
 def test_no_two_traitors_break_anything_under_sm_2(traitors):
@@ -358,7 +358,7 @@ def test_not_even_by_showing_late(traitors):
     assert reds_among(4, 2, traitors, asks=ASKS, count=200) == set()
 
 
-@pytest.mark.soak
+@pytest.mark.long_soak
 @pytest.mark.timeout(900)
 @pytest.mark.parametrize("traitors", ["03", "23"])
 def test_not_by_any_way_of_showing_late(traitors):

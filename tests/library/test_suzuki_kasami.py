@@ -1,7 +1,5 @@
 """Suzuki-Kasami: n messages or none, the order of looking, and one token whatever comes late."""
 
-from random import Random
-
 import pytest
 
 import protocols
@@ -9,6 +7,7 @@ from tests.support.library.entering import asking, entries, everybody, order, re
 from tests.support.library.opening import opened
 from tests.support.library.player import Player
 from tests.support.library.shown import cells_at, head_texts, headline
+from tests.support.seeds import seeded
 
 SLUG = "suzuki-kasami"
 
@@ -95,7 +94,7 @@ def test_a_request_that_was_served_moves_no_token():
 
 @pytest.mark.parametrize("seed", range(4))
 def test_any_delay_and_any_order_and_still_one_token(seed):
-    rng = Random(seed)
+    rng = seeded(seed)
     for _ in range(30):
         n = rng.randint(2, 5)
         when = [(rng.randrange(n), rng.randrange(40)) for _ in range(6)]

@@ -1,6 +1,5 @@
 """Three-phase commit: exact costs, nobody blocks whoever dies, and what a cut does to that."""
 
-import random
 from itertools import product
 
 import pytest
@@ -10,6 +9,7 @@ from tests.support.library.opening import opened
 from tests.support.library.player import Player
 from tests.support.library.reading import since, status
 from tests.support.library.shown import cells_at, headline, status_names, statuses
+from tests.support.seeds import seeded
 
 SLUG = "three-phase-commit"
 KINDS = ("CanCommit", "Vote", "PreCommit", "Ack", "DoCommit", "Abort", "Done")
@@ -118,7 +118,7 @@ def test_the_lower_one_leads_where_two_take_over_at_once():
 @pytest.mark.parametrize("seed", range(4))
 def test_inside_the_model_nobody_blocks_and_nobody_contradicts(seed):
     """Delays up to what the patience allows, and any crashes of all but one."""
-    rng = random.Random(seed)
+    rng = seeded(seed)
     for _ in range(40):
         n = rng.randint(1, 5)
         nodes = rng.sample(["c", *(f"p{i}" for i in range(1, n + 1))], rng.randint(0, n))
@@ -286,7 +286,7 @@ def test_a_site_in_doubt_votes_no_and_learns_the_earlier_outcome():
 def test_crashes_and_restarts_keep_agreement_among_many_transactions():
     requests = [f"request:c:begin@{tick}" for tick in range(7, 90, 7)]
     for seed in range(12):
-        rng, faults = random.Random(seed), []
+        rng, faults = seeded(seed), []
         for node in rng.sample(["c", "p1", "p2", "p3"], 3):
             tick = rng.randint(1, 30)
             faults += [f"crash:{node}@{tick}", f"recover:{node}@{tick + rng.randint(1, 40)}"]

@@ -1,12 +1,11 @@
 """Token ring under random mishaps: what the budget promises, and what fencing promises alone."""
 
-from random import Random
-
 import pytest
 
 import protocols
 from tests.support.library.reading import inside, status
 from tests.support.random_scenarios import random_scenario
+from tests.support.seeds import seeded
 
 SLUG = "token-ring"
 SAFETY = ("mutual_exclusion", "in_order")
@@ -23,14 +22,14 @@ def safe(one):
 
 def mishaps(number):
     """A random scenario of any ring, its requests and mishaps, with every remedy switched on."""
-    scenario = random_scenario(SLUG, Random(f"fenced {number}"), most=9)
+    scenario = random_scenario(SLUG, seeded(f"fenced {number}"), most=9)
     n, cs = scenario.protocol.n, scenario.protocol.cs
     asked = [f"do=request:{i % n}:want@{7 * i}" for i in range(8)]
     net = f"seed={number}&net=1-{1 + number % 4}"
     return "&".join([f"n={n}&cs={cs}", WHOLE, net, *asked, *(f"do={one}" for one in scenario.do)])
 
 
-@pytest.mark.soak_or_protocol
+@pytest.mark.soak
 def test_with_generations_and_fencing_the_resource_accepts_nothing_out_of_order(scale):
     """Whatever is lost, late, copied, cut off, down or asleep."""
     broken = 0
@@ -62,7 +61,7 @@ def test_one_crash_at_any_tick_is_borne_where_nobody_is_impatient():
 @pytest.mark.parametrize("ack", [0, 1])
 def test_without_regeneration_any_crashes_are_safe(ack, scale):
     for number in range(25 * scale):
-        dice = Random(f"crashes {number}")
+        dice = seeded(f"crashes {number}")
         asked = "".join(
             f"&do=request:{dice.randrange(5)}:want@{dice.randrange(40)}" for _ in range(8)
         )

@@ -103,7 +103,7 @@ def test_the_random_attacks_break_3f_nodes(name):
 
 @pytest.mark.slow
 @each_protocol
-@pytest.mark.parametrize("runs", [30, pytest.param(10_000, marks=pytest.mark.soak)])
+@pytest.mark.parametrize("runs", [30, pytest.param(10_000, marks=pytest.mark.long_soak)])
 def test_the_random_attacks_never_break_3f_plus_1_nodes(name, runs):
     links = (attack(name, seed) for seed in range(runs))
     assert [link for link in links if safety_violations(link)] == []

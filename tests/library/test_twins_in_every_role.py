@@ -31,7 +31,7 @@ def test_a_random_run_with_a_twin(slug, role):
     check(twin_scenario(slug, role, len(role)))  # so that the kinds of runs vary among the roles
 
 
-@pytest.mark.soak
+@pytest.mark.long_soak
 @pytest.mark.parametrize(("slug", "role"), ROLES)
 def test_many_random_runs_with_twins(slug, role):
     for number in range(SOAK_RUNS):

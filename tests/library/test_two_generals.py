@@ -163,9 +163,9 @@ def test_disagreement_is_largest_at_a_loss_of_one_in_r(r):
     [
         (3, 1, "0.3"),
         (2, 2, "0.5"),
-        pytest.param(3, 1, "0.1", marks=pytest.mark.soak),
-        pytest.param(1, 1, "0.3", marks=pytest.mark.soak),
-        pytest.param(8, 1, "0.3", marks=pytest.mark.soak),
+        pytest.param(3, 1, "0.1", marks=pytest.mark.long_soak),
+        pytest.param(1, 1, "0.3", marks=pytest.mark.long_soak),
+        pytest.param(8, 1, "0.3", marks=pytest.mark.long_soak),
     ],
 )
 def test_lossy_networks_follow_the_formulas(r, k, loss, scale):

@@ -2,7 +2,6 @@
 
 from collections import Counter
 from functools import partial
-from random import Random
 
 import pytest
 
@@ -12,6 +11,7 @@ from tests.support.library.opening import opened, ran, red
 from tests.support.library.player import Player
 from tests.support.library.reading import inside, sends, since, state, status
 from tests.support.library.shown import cells_at, headline, statuses
+from tests.support.seeds import seeded
 
 SLUG = "viewstamped-replication"
 run, preset = partial(ran, SLUG), partial(opened, SLUG)
@@ -361,7 +361,7 @@ def random_scenario(number):
     With saved views, every replica may crash, also a majority, which may take the last copy of an
     operation with it. Without saved views, one replica crashes, as the budget says.
     """
-    random = Random(number)
+    random = seeded(number)
     n, saves_view = random.choice((3, 3, 3, 4, 5)), random.random() < 0.7
     replicas = [f"r{i}" for i in range(n)]
     do = [
@@ -418,9 +418,9 @@ def has_lost_a_majority(one):
     return len(failed) >= one.scenario.protocol.majority
 
 
-@pytest.mark.soak_or_protocol
+@pytest.mark.soak
 @pytest.mark.slow
-@pytest.mark.parametrize("count", [300, pytest.param(10_000, marks=pytest.mark.soak)])
+@pytest.mark.parametrize("count", [300, pytest.param(10_000, marks=pytest.mark.long_soak)])
 def test_random_runs_are_safe_and_use_every_part_of_the_protocol(count):
     seen = Counter()
     for number in range(count):

@@ -2,7 +2,6 @@
 
 from collections import Counter
 from functools import partial
-from random import Random
 
 import pytest
 
@@ -13,6 +12,7 @@ from tests.support.library.player import Player
 from tests.support.library.reading import inside, sends, sent, state
 from tests.support.library.schedules import changes, played
 from tests.support.library.shown import cells_at, headline
+from tests.support.seeds import seeded
 
 run, preset = partial(ran, "zab"), partial(opened, "zab")
 
@@ -419,12 +419,12 @@ def situations(one):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "runs", [300, pytest.param(10_000, marks=[pytest.mark.soak, pytest.mark.timeout(3_600)])]
+    "runs", [300, pytest.param(10_000, marks=[pytest.mark.long_soak, pytest.mark.timeout(3_600)])]
 )
 def test_random_runs_are_safe(runs):
     reached = Counter()
     for number in range(runs):
-        one = run(random_query(Random(number)))
+        one = run(random_query(seeded(number)))
         assert set(red(one)) <= {"settled"}, one.scenario.text
         reached.update(situations(one))
     assert min(reached["election"], reached["commit"]) >= runs // 3, reached

@@ -41,7 +41,7 @@ def mermaid_errors(texts):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("every", [7, pytest.param(1, marks=pytest.mark.soak)])
+@pytest.mark.parametrize("every", [7, pytest.param(1, marks=pytest.mark.long_soak)])
 def test_mermaid_parses_the_presets(every):
     names = [(s, one.name) for s in protocols.catalogue() for one in protocols.get(s).presets]
     texts = [pictures.mermaid(preset_run(*one)) for one in names[::every]]

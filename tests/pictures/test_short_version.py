@@ -1,7 +1,6 @@
 """The picture of “Copy picture and link” draws the short version where a run has one."""
 
 import re
-from random import Random
 
 import pytest
 
@@ -18,6 +17,7 @@ from tests.support.library.preset_runs import annotated_presets
 from tests.support.own_file.billing_incident import BILLING, MAIN, QUERY
 from tests.support.pictures.svg_geometry import defects, elements, size, texts
 from tests.support.random_scenarios import Occurring, edited, makers, random_scenario
+from tests.support.seeds import seeded
 from tests.support.variants import sampled
 
 DECISIVE = DecisiveOptions()
@@ -94,7 +94,7 @@ def disturbed_run(slug):
 
     Random faults alone lead to a short version in one run of twenty, so they are added to a preset.
     """
-    rng = Random(slug)
+    rng = seeded(slug)
     harmed = [run for run in annotated_presets(slug) if has_short_version(run)]
     if not harmed:
         return Run(random_scenario(slug, rng)).finish()

@@ -2,7 +2,6 @@
 
 import re
 from io import BytesIO
-from random import Random
 
 import pytest
 from PIL import Image
@@ -16,6 +15,7 @@ from tests.support.library.player import Player
 from tests.support.library.shown import final_situation
 from tests.support.pictures.svg_geometry import defects, elements, size, texts
 from tests.support.random_scenarios import random_scenario
+from tests.support.seeds import seeded
 from tests.support.variants import sampled
 
 
@@ -45,7 +45,7 @@ def test_free_play_fits_a_slide(slug):
 @pytest.mark.parametrize("slug", SLUGS)
 def test_any_moment_of_a_random_run_is_legible(slug):
     for seed in range(4):
-        rng = Random(f"{slug} {seed}")
+        rng = seeded(f"{slug} {seed}")
         run = protocols.Run(random_scenario(slug, rng)).finish()
         options = PictureOptions("dark", events=rng.randrange(len(run.events)))
         assert defects(slide_svg(run, options)) == [], (run.scenario.text, options)

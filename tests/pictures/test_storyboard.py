@@ -112,7 +112,8 @@ def fault_ticks(run):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "slug", [pytest.param(one, marks=() if one in UNLIKE else pytest.mark.soak) for one in SLUGS]
+    "slug",
+    [pytest.param(one, marks=() if one in UNLIKE else pytest.mark.long_soak) for one in SLUGS],
 )
 def test_the_faults_have_panels_with_large_captions(slug):
     for run in presets_and_tries(slug):
@@ -164,7 +165,7 @@ def test_a_backoff_shows_an_error_and_a_wait():
     assert "503" in said and re.search(r"waits (4|8|16) ticks", said)
 
 
-@pytest.mark.parametrize("count", [1, pytest.param(20, marks=pytest.mark.soak)])
+@pytest.mark.parametrize("count", [1, pytest.param(20, marks=pytest.mark.long_soak)])
 @pytest.mark.parametrize("slug", sampled(SLUGS))
 def test_no_text_overlaps_or_leaves_the_picture(slug, count):
     unfinished = [protocols.Run(harsh_scenario(slug, number)) for number in range(count)]

@@ -6,7 +6,6 @@ import subprocess
 import sys
 from dataclasses import asdict
 from pathlib import Path
-from random import Random
 from xml.etree import ElementTree as ET
 
 import pytest
@@ -32,6 +31,7 @@ from tests.support.library.preset_runs import annotated_presets
 from tests.support.library.shown import final_situation
 from tests.support.pictures.svg_geometry import defects, elements, numbers, size, texts
 from tests.support.random_scenarios import random_scenario
+from tests.support.seeds import seeded
 from tests.support.variants import sampled
 
 ROOT = Path(__file__).parents[2]
@@ -89,11 +89,13 @@ def test_every_preset_is_complete_and_legible(slug):
             assert (f"“{one['sentence']}.”" in said) == (one["status"] == "violated")
 
 
-@pytest.mark.parametrize("seeds", [range(1), pytest.param(range(1, 16), marks=pytest.mark.soak)])
+@pytest.mark.parametrize(
+    "seeds", [range(1), pytest.param(range(1, 16), marks=pytest.mark.long_soak)]
+)
 @pytest.mark.parametrize("slug", sampled(SLUGS))
 def test_random_faults_and_random_parts_are_legible(slug, seeds):
     for seed in seeds:
-        rng = Random(f"{slug} {seed}")
+        rng = seeded(f"{slug} {seed}")
         run = protocols.Run(random_scenario(slug, rng)).finish()
         first = rng.randint(0, run.events[-1].at)
         for options in (

@@ -1,7 +1,6 @@
 """Every export shows both copies of a twin, and the messages that prove a node guilty."""
 
 from functools import cache
-from random import Random
 
 import pytest
 
@@ -19,6 +18,7 @@ from tests.pictures.test_formats import mermaid_errors
 from tests.pictures.test_svg import arrows, tick_labels, words
 from tests.support.pictures.svg_geometry import defects, elements, texts
 from tests.support.random_scenarios import random_scenario
+from tests.support.seeds import seeded
 
 COPY = "S2\N{PRIME}"
 HEAD = "traitor: runs as two copies"
@@ -153,7 +153,7 @@ def test_nobody_is_guilty_before_the_violation(export):
 @pytest.mark.parametrize("slug", protocols.catalogue())
 def test_random_twins_among_other_faults_are_legible(slug):
     for seed in range(3):
-        rng = Random(f"{slug} {seed}")
+        rng = seeded(f"{slug} {seed}")
         scenario = random_scenario(slug, rng)
         twin, partner = rng.sample(list(scenario.protocol.places), 2)
         scenario = scenario.add(f"twin:{twin}:/{partner}@{rng.randrange(6)}")

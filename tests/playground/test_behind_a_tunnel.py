@@ -19,7 +19,7 @@ from tests.support.serving import ROOT, Site, environment
 from tests.support.short_link_client import request, shorten
 from tests.support.tunnel import KEEPS_HOST, USUAL, Tunnel, free_port
 
-pytestmark = pytest.mark.real_server
+pytestmark = pytest.mark.slow
 
 NAME = "quiet-lake.tunnel.test"
 RUN = "/bully/?n=3"

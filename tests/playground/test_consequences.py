@@ -6,12 +6,10 @@ import pytest
 
 import protocols
 from tests.support.library import lying
-from tests.support.selection import SLUGS
 from tests.support.stage_in_node import serve
-from tests.support.variants import in_soak
+from tests.support.variants import SLUGS, sampled
 
 SAMPLE = ("byzantine-generals", "pbft", "event-driven")
-SAMPLE_WITH_LIES = ("raft", "two-phase-commit")
 NONE = re.compile("No effect|No message has changed")
 REASON = re.compile(r"No message has changed|No effect[^.]*\. (?!This protocol|With these)\w")
 
@@ -29,7 +27,7 @@ def details():
     print(f"\n{len(without)} of {len(rows)} rows show no effect", *without, sep="\n")
 
 
-@pytest.mark.parametrize("slug", [*SAMPLE, *in_soak(*sorted(SLUGS - {*SAMPLE}))])
+@pytest.mark.parametrize("slug", sampled(SLUGS, SAMPLE))
 def test_one_click_gives_a_row_with_an_effect_or_the_reason_for_none(slug: str, details):
     clicks = serve("one-click-faults.mjs", slug)
     assert clicks
@@ -43,9 +41,7 @@ def test_one_click_gives_a_row_with_an_effect_or_the_reason_for_none(slug: str, 
         assert may_go_back or not click["wentBack"], link
 
 
-@pytest.mark.parametrize(
-    "slug", [*SAMPLE_WITH_LIES, *in_soak(*sorted({*lying.with_lies()} - {*SAMPLE_WITH_LIES}))]
-)
+@pytest.mark.parametrize("slug", sampled(lying.with_lies()))
 def test_the_switch_shows_the_lie_of_the_table_and_one_undo_takes_all_back(slug: str):
     before = lying.at_rest(slug)
     presses = serve("pressed-switches.mjs", slug, before.scenario.text)

@@ -175,7 +175,7 @@ def test_strangers_get_clear_answers(site: Site) -> None:
     campaign(site, drawn(FRAMES, 300), drawn(st.tuples(PATHS, QUERIES), 300))
 
 
-@pytest.mark.soak
+@pytest.mark.long_soak
 @pytest.mark.timeout(1_800)
 def test_five_thousand_strangers_leave_no_trace(own_site: Site) -> None:
     """The first pass fills the caches of pages and runs, so only a second one can show a leak."""

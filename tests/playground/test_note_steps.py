@@ -22,7 +22,7 @@ from tests.support.variants import sampled
 
 RUNS, SOAK_RUNS = 2, 60
 SCROLLING_SHARE_MAX = 0.05
-"""of the soak's steps. One with twenty messages in a tick, or a long chain of causes, scrolls."""
+"""in the long soak. A step with twenty messages in a tick, or a long chain of causes, scrolls."""
 QUIET = {"weight": "quiet"}
 DIAGRAM_PX = {"width": 390, "height": 480}
 ON_LIFELINE = ("crash", "powerloss", "pause", "cut", "hold", "twin")

@@ -5,13 +5,13 @@ from __future__ import annotations
 import json
 import subprocess
 from pathlib import Path
-from random import Random
 from typing import Any
 
 import pytest
 
 from protocols import Event, Run, clocks, happened_before, lamport
 from tests.support.kernel.campaign import EVERY, shorter_runs
+from tests.support.seeds import seeded
 from tests.support.variants import sampled
 
 HERE = Path(__file__).parents[1]
@@ -34,7 +34,7 @@ def asked(run: Run, focus: int) -> dict[str, Any]:
 def somewhere(events: list[Event], slug: str) -> int:
     """An event that is somebody's."""
     known = [seq for seq, clock in enumerate(clocks(events)) if clock]
-    return Random(slug).choice(known)
+    return seeded(slug).choice(known)
 
 
 @pytest.mark.parametrize("slug", sampled(EVERY))

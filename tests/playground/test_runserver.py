@@ -17,7 +17,7 @@ from tests.support.rooms.room_client import new_room
 from tests.support.serving import COMPLAINT, ROOT, START_S, environment
 from tests.test_install import assert_searches, assert_serves_stage_editor_and_tour, read
 
-pytestmark = pytest.mark.real_server
+pytestmark = pytest.mark.slow
 
 FIRST_START_S = 180  # it compresses all static files
 

@@ -20,7 +20,7 @@ from tests.support.rooms.room_client import new_room
 from tests.support.serving import migrate
 from tests.support.short_link_client import target_of
 
-pytestmark = pytest.mark.real_server
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture(scope="module", params=sorted(one.stem for one in HERE.glob("backups/*.sql")))

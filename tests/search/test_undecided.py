@@ -24,8 +24,8 @@ each_setting = pytest.mark.parametrize(
         "seed=1",
         "acceptors=2&think=2&wait=6",
         "acceptors=2&q1=2&q2=1",
-        pytest.param("acceptors=4&q1=2&q2=3", marks=pytest.mark.soak),
-        *(pytest.param(one, marks=pytest.mark.soak) for one in VARIANTS),
+        pytest.param("acceptors=4&q1=2&q2=3", marks=pytest.mark.long_soak),
+        *(pytest.param(one, marks=pytest.mark.long_soak) for one in VARIANTS),
     ],
 )
 

@@ -60,7 +60,7 @@ def found_within(scenario, faults=None, runs=2_000, **options):
         ("primary-backup", "answers-first"),  # a crash between two sends
         ("streamlet", "ignores-gaps"),  # all votes are late
         *(
-            pytest.param(slug, bug, marks=pytest.mark.soak)
+            pytest.param(slug, bug, marks=pytest.mark.long_soak)
             for slug in ("streamlet", "casper-ffg", "mysticeti")
             for bug in parse(f"{slug}/").protocol.mutations
             if bug != "ignores-gaps"
@@ -132,7 +132,7 @@ def test_no_safety_violation_is_reported_for_a_correct_protocol(slug):
     correct_protocol_is_safe(slug, runs=20)
 
 
-@pytest.mark.soak
+@pytest.mark.long_soak
 @pytest.mark.parametrize("slug", catalogue())
 def test_nor_in_a_long_search(slug):
     correct_protocol_is_safe(slug, runs=10_000)

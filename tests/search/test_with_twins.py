@@ -49,7 +49,7 @@ def needed_twins(found):
         ("pbft/?f=1", 2, ()),
         ("tendermint/?n=4", 2, ()),
         ("hotstuff/?n=4", 2, ()),
-        pytest.param("pbft/?f=1&requests=2", 2, ("agreement",), marks=pytest.mark.soak),
+        pytest.param("pbft/?f=1&requests=2", 2, ("agreement",), marks=pytest.mark.long_soak),
     ],
 )
 def test_one_twin_too_many_violates_safety(text, twins, properties):
@@ -95,7 +95,9 @@ def test_a_late_twin_does_harm_without_a_change_of_the_past(n, sides):
     ("name", "node", "sides", "change"),
     [
         ("paxos", "a2", "p1,p2/a1,a3", "a traitor from tick"),
-        pytest.param("two-phase-commit", "c", "p1/p2", "which nodes talk", marks=pytest.mark.soak),
+        pytest.param(
+            "two-phase-commit", "c", "p1/p2", "which nodes talk", marks=pytest.mark.long_soak
+        ),
     ],
 )
 def test_the_search_says_what_it_changed_for_a_twin_that_came_too_late(name, node, sides, change):

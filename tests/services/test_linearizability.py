@@ -2,7 +2,6 @@
 
 import re
 from itertools import combinations, permutations
-from random import Random
 
 import pytest
 
@@ -35,6 +34,7 @@ from protocols.services.linearizability import (
 )
 from tests.support.library.opening import red
 from tests.support.library.shown import cells_at
+from tests.support.seeds import seeded
 from tests.support.services.running import run, state
 from tests.support.serving import ROOT
 
@@ -93,9 +93,9 @@ def random_history(random):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("specification", [REGISTER, QUEUE], ids=["register", "queue"])
-@pytest.mark.parametrize("count", [400, pytest.param(20_000, marks=pytest.mark.soak)])
+@pytest.mark.parametrize("count", [400, pytest.param(20_000, marks=pytest.mark.long_soak)])
 def test_it_agrees_with_trying_all_orders(specification, count):
-    random, rejected = Random(count), 0
+    random, rejected = seeded(count), 0
     for _ in range(count):
         history = random_history(random)
         order, conflict, _ = check(history, specification)
@@ -203,7 +203,7 @@ def long_history(random):
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(2))
 def test_100_operations_need_few_steps(seed):
-    history = long_history(Random(seed))
+    history = long_history(seeded(seed))
     accepted = check(history, REGISTER)
     assert accepted.conflict is None
     assert accepted.steps < 6_000

@@ -4,8 +4,7 @@ import pytest
 
 from protocols import Run, describe, header, parse
 from protocols.pictures.content.story import account_after
-from tests.support.selection import SLUGS
-from tests.support.variants import sampled
+from tests.support.variants import SLUGS, sampled
 
 
 def continued(scenario, until):

@@ -1,7 +1,6 @@
 """A note can declare all that a caption can, and its link carries that."""
 
 from dataclasses import replace
-from random import Random
 
 import pytest
 
@@ -11,6 +10,7 @@ from protocols.frontends.stage import Revisions, caption_steps, note_steps, step
 from protocols.kernel.scenario.link_notes import Declared, Notes, read_notes
 from protocols.run import short_version_at
 from tests.support.in_node import answers_of_script
+from tests.support.seeds import seeded
 
 ROLL_BACK = "raft/?t=6&h=3&logs=3333333333-333333333334-333333333335&seed=8&do=fire:s3.election@1"
 SCENARIOS = (
@@ -80,7 +80,7 @@ def random_notes(chance):
 
 
 def test_random_steps_come_back_from_their_link_in_both_languages():
-    written = [random_notes(Random(seed)) for seed in range(60)]
+    written = [random_notes(seeded(seed)) for seed in range(60)]
     assert sum("s" in key for one in written for key in one.pictures) > 100
     again = "(fields) => page.writeNotes(page.readNotes(fields))"
     fields = answers_of_script("text/link-notes.js", again, [one.fields for one in written])

@@ -77,7 +77,7 @@ def folded_decisions(run: Run) -> int:
     )
 
 
-@pytest.mark.parametrize("runs", [1, pytest.param(30, marks=pytest.mark.soak)])
+@pytest.mark.parametrize("runs", [1, pytest.param(30, marks=pytest.mark.long_soak)])
 @pytest.mark.parametrize(
     ("slug", "first_seed"), [("casper-ffg", 4), ("mysticeti", 2), ("nakamoto", 3), ("swim", 24)]
 )

@@ -147,7 +147,7 @@ def with_restarts_and_bug(name, seed):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["pbft", "tendermint"])
-@pytest.mark.parametrize("runs", [50, pytest.param(1_000, marks=pytest.mark.soak)])
+@pytest.mark.parametrize("runs", [50, pytest.param(1_000, marks=pytest.mark.long_soak)])
 def test_an_honest_node_is_never_guilty_despite_restarts_and_bugs(name, runs):
     proofs = 0
     for link in filter(safety_violations, (with_restarts_and_bug(name, n) for n in range(runs))):

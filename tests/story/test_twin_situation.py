@@ -1,13 +1,13 @@
 """With a twin, the word of the situation agrees with how the run goes on."""
 
 from collections import Counter
-from random import Random
 
 import pytest
 
 import protocols
 from protocols.story.words.tolerance import traitor_warning
 from tests.support.library.player import Player
+from tests.support.seeds import seeded
 
 LATER_TICKS = 200
 SIGN_UP = "event-driven/?story=user&live=1&until=24&do=request:client:sign_up@11"
@@ -34,7 +34,7 @@ def test_nodes_wait_only_if_a_repair_helps(faults, word):
 
 def checked_word(slug, seed):
     """Checks the word of a random run with a twin and `seed` crashes, and returns it."""
-    rng, player = Random(f"{slug} {seed}"), Player(slug).wait(12)
+    rng, player = seeded(f"{slug} {seed}"), Player(slug).wait(12)
     nodes = list(player.scenario.protocol.places)
     twin, *others = rng.sample(nodes, len(nodes))
     player.do(f"twin:{twin}:/{','.join(others[::2])}").request()

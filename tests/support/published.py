@@ -2,6 +2,7 @@
 
 import gzip
 import json
+import os
 import re
 import shutil
 import subprocess
@@ -17,16 +18,35 @@ from protocols import parse
 from protocols.exams.diagram import OwnDiagram
 from tests.support.installed import InstalledParley, wheel_environment
 from tests.support.serving import ROOT
-from tests.support.variants import SAMPLE
 
 SUB_PATH = "/course/parley/"
+PUBLISHED_SAMPLE = (
+    "raft",
+    "paxos",
+    "pbft",
+    "two-phase-commit",
+    "byzantine-generals",
+    "two-generals",
+)
+"""all that the tests open in the published folder"""
 OWN_FILES = Path(__file__).parent / "published_files"
 """a teacher's protocol and lessons, which the tests' folder also has"""
 
 
-def run_publish(*arguments: str | Path, cwd: Path = ROOT) -> subprocess.CompletedProcess[str]:
-    command = [sys.executable, "-m", "playground", "publish", *map(str, arguments)]
-    return subprocess.run(command, cwd=cwd, capture_output=True, text=True, check=False)
+def publish_command(*, whole: bool) -> list[str]:
+    """Python's arguments. Unless `whole`, only the sample and the drawn diagram get a stage."""
+    if whole:
+        return ["-m", "playground", "publish"]
+    script = Path(__file__).with_name("publish_some.py")
+    return ["-P", str(script), ",".join((*PUBLISHED_SAMPLE, OwnDiagram.slug())), "publish"]
+
+
+def run_publish(
+    *arguments: str | Path, cwd: Path = ROOT, whole: bool = True
+) -> subprocess.CompletedProcess[str]:
+    command = [sys.executable, *publish_command(whole=whole), *map(str, arguments)]
+    env = os.environ | {"PYTHONPATH": str(cwd)}
+    return subprocess.run(command, cwd=cwd, env=env, capture_output=True, text=True, check=False)
 
 
 def copy_of_parley(root: Path) -> Path:
@@ -38,19 +58,11 @@ def copy_of_parley(root: Path) -> Path:
 
 
 def publish_for_tests(folder: Path, builds: Path, *, whole: bool) -> None:
-    """By an installed Parley: from a wheel, outside the checkout and without Node.
-
-    Unless `whole`, only the protocols of SAMPLE and the drawn diagram get a stage.
-    """
+    """By an installed Parley: from a wheel, outside the checkout and without Node."""
     with TemporaryDirectory() as home:
         installed = InstalledParley(wheel_environment(builds), Path(home))
         own = (*sorted(OWN_FILES.glob("*.md")), *OWN_FILES.glob("*.py"))
-        if whole:
-            installed.parley("publish", folder, *own)
-        else:
-            script = Path(__file__).with_name("publish_some.py")
-            slugs = ",".join((*SAMPLE, OwnDiagram.slug()))
-            installed.program("python", "-P", script, slugs, "publish", folder, *own)
+        installed.program("python", *publish_command(whole=whole), folder, *own)
         assert not any(installed.home.iterdir()), "publish wrote outside its folder"
 
 

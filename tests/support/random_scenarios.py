@@ -17,6 +17,7 @@ from protocols import Protocol, Run, Scenario, errors
 from protocols.kernel import Fault
 from protocols.kernel.scenario.validation import MENU, choices
 from tests.support.kernel.toys import find, parse
+from tests.support.seeds import seeded
 
 EVENTS_MAX = 600  # of the first run; what is longer is drawn again, then cut short
 SEEDS = 1 << 40
@@ -227,7 +228,7 @@ def healing(
     Changes that contradict each other are passed over."""
     recover = [f"do=recover:{node}@600" for node in back.split()]
     for number in numbers:
-        found = random_scenario(slug, Random(f"{slug} {number}"), most=9)
+        found = random_scenario(slug, seeded(f"{slug} {number}"), most=9)
         do = [f"do={one}" for one in found.do if not re.search(but, str(one))]
         net = f"net=1-{1 + number % 5}&loss=0.{number % 4}&seed={number}&until=4000&do=heal@600"
         with suppress(errors.Refused):

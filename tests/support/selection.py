@@ -1,92 +1,76 @@
-"""A pytest plugin that chooses the tests to run.
+"""A pytest plugin that chooses the tests to run, and their order.
 
-Without arguments or with folders, these are the short tests, which need only Python. `--slow` adds
-the others. A file, `-k`, `-m` and `--protocol` give all that they name. In place of the short
-tests, `--golden` gives those that write goldens, and `--core-and-changed` those of
-`./dev check`. Most markers follow from a test's fixtures.
+| arguments            | tests                                                          |
+|----------------------|----------------------------------------------------------------|
+| none, or folders     | the short ones, which need only Python and Node                |
+| --slow, a file, -k   | all except those of the long soak                              |
+| FILE::TEST[CASE]     | that case, whatever its markers                                |
+| --protocol SLUG      | those of one protocol, also the sweeps that leave it out       |
+| --golden             | those that write goldens                                       |
+| --suite=core         | those of `./dev check`; see affected_tests.py                  |
+| --suite=all          | those of `./dev check --all`                                   |
+| --suite=soak         | those of `./dev soak`, beginning with those of changed files   |
+| --long               | those of `./dev soak --long`, with ten times the random input  |
 
-A sweep is a test with a case for each protocol, and counts as slow. The longest sweeps run only
-with `--protocol` or in the soak. The soak also searches for every deliberate bug, proves the
-challenges, and takes all protocols where variants.py otherwise takes ten.
-
-After `pip install -r requirements-dev.txt`, a bare `pytest` does what `./dev test` does. A test
-whose program is missing fails, and the last line names the program. If only tests with a browser or
-a server fail, `./dev check --all` retries them once and says so. `./dev check` retries only its
-browser tests.
-
-Property tests draw the same examples every time, except in the soak. `./dev check` also fixes the
-order of the tests and Python's hashes; the other commands shuffle them.
+Most markers follow from a test's fixtures or folder. A sweep is a test with a case for each
+protocol, and counts as slow.
 """
 
+import os
 from collections import defaultdict
+from dataclasses import replace
 from functools import cache
 from pathlib import Path
 
 import pytest
 from xdist.workermanage import WorkerController
 
+from tests.support.affected_tests import BROWSER, Choice, choose, protocol_of_test_file, read_texts
 from tests.support.changed_files import changed_files
-from tests.support.first_check import (
-    SWEEP_SAMPLE,
-    Choice,
-    choose,
-    protocol_of_test_file,
-    read_texts,
-)
+from tests.support.variants import SAMPLE, SLUGS
 
 ROOT = Path(__file__).parents[2]
-PACKAGES = ROOT.glob("protocols/library/[!_]*/__init__.py")
-SLUGS = frozenset(path.parent.name.replace("_", "-") for path in PACKAGES)
-"""from the folders, because `protocols.catalogue()` loads every protocol"""
-BROWSER_TESTS = ROOT / "tests" / "browser"
-SERVER_FIXTURES = {"browser", "shared_site", "own_site", "postgres_server", "redis"}
-SLOW_FIXTURES = {"statics", "published", "scale", "dejavu"}
+BROWSER_SOAK = "tests/browser/soak/"
+ON_ONE_CLUSTER = "tests/browser/journeys/classes/"
+SLOW_FIXTURES = {"browser", "statics", "postgres_server", "redis", "published", "scale", "dejavu"}
 WITH_PUBLISHING_S = 600
 """for a test of the published folder: any of them may be the first, and wait for its build"""
+LONG_SOAK_TEST_S = 3_600
 SWEEP_MIN_PROTOCOLS = 10
 """A test with fewer has chosen its examples on purpose."""
 CHANGED = pytest.StashKey[list[str]]()
 CHOICE = pytest.StashKey[Choice]()
-NAMED_IN_FULL = pytest.StashKey[list[Path]]()
 IS_SHORT_CASE = pytest.StashKey[bool]()
 """of a sweep that is slow only because it has a case for each protocol"""
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption(
-        "--protocol", choices=sorted(SLUGS), metavar="SLUG", help="only the tests of this protocol"
+        "--suite", choices=["core", "all", "soak"], help="the tests of a ./dev command"
     )
-    parser.addoption("--slow", action="store_true", help="also the slow tests and those of servers")
-    parser.addoption(
-        "--core-and-changed", action="store_true", help="only the tests of ./dev check"
-    )
+    parser.addoption("--long", action="store_true", help="the tests and sizes of the long soak")
+    parser.addoption("--slow", action="store_true", help="also the slow tests and the soak's")
+    parser.addoption("--protocol", choices=SLUGS, metavar="SLUG", help="only this protocol's tests")
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    if config.option.help:  # pytest has then stopped reading the arguments
-        return
-    config.stash[NAMED_IN_FULL] = named_in_full(config)
-    if config.option.core_and_changed:
+    if config.getoption("suite", None) in ("core", "soak"):  # --help leaves the option unset
         is_worker = hasattr(config, "workerinput")
         changed = config.workerinput["changed"] if is_worker else changed_files(ROOT)
         config.stash[CHANGED] = changed
-        config.stash[CHOICE] = choose(changed, read_texts(ROOT))
+        choice = choose(changed, read_texts(ROOT))
+        config.stash[CHOICE] = choice if has_chromium() else replace(choice, journey_files=())
+
+
+def has_chromium() -> bool:
+    """`./dev` sets the variable if it finds one."""
+    return Path(os.environ.get("CHROMIUM", "")).is_file()
 
 
 @pytest.hookimpl(optionalhook=True)
 def pytest_configure_node(node: WorkerController) -> None:
     """Give all processes the same changes, also if somebody saves a file while they start."""
     node.workerinput["changed"] = node.config.stash.get(CHANGED, [])
-
-
-def named_in_full(config: pytest.Config) -> list[Path]:
-    """List the arguments whose slow tests run too: files, and the browser's, which are all slow."""
-    paths = []
-    for argument in config.option.file_or_dir:
-        path = (config.invocation_params.dir / argument.partition("::")[0]).resolve()
-        if path.is_file() or path.is_relative_to(BROWSER_TESTS.resolve()):
-            paths.append(path)
-    return paths
 
 
 @cache
@@ -103,12 +87,15 @@ def slug_of(item: pytest.Function) -> str | None:
     return item.callspec.params.get("slug") if hasattr(item, "callspec") else None
 
 
+# --- Markers -----------------------------------------------------------------------------------
+
+
 def sweeps(items: list[pytest.Function]) -> set[object]:
     """The test functions whose parameter `slug` runs through the library."""
     slugs = defaultdict(set)
     for item in items:
         slugs[item.function].add(slug_of(item))
-    return {test for test, found in slugs.items() if len(found & SLUGS) >= SWEEP_MIN_PROTOCOLS}
+    return {test for test, found in slugs.items() if len(found & {*SLUGS}) >= SWEEP_MIN_PROTOCOLS}
 
 
 def uses_random_input(item: pytest.Function) -> bool:
@@ -120,39 +107,46 @@ def uses_random_input(item: pytest.Function) -> bool:
 def add_markers(items: list[pytest.Function]) -> None:
     sweeping = sweeps(items)
     for item in items:
-        fixtures = set(item.fixturenames)
-        if fixtures & SERVER_FIXTURES:
-            item.add_marker(pytest.mark.real_server)
-        if "published" in fixtures:
+        if name_of(item.path).startswith(BROWSER_SOAK):
+            item.add_marker(pytest.mark.soak)
+        if item.config.option.long:
+            item.add_marker(pytest.mark.timeout(LONG_SOAK_TEST_S), append=False)
+        if "published" in item.fixturenames:
             item.add_marker(pytest.mark.timeout(WITH_PUBLISHING_S))
-        is_sweep = item.function in sweeping and slug_of(item) in SLUGS
-        if fixtures & SLOW_FIXTURES or uses_random_input(item):
+        if SLOW_FIXTURES.intersection(item.fixturenames) or uses_random_input(item):
             item.add_marker(pytest.mark.slow)
-        if is_sweep:
+        if item.function in sweeping and slug_of(item) in SLUGS:
             item.stash[IS_SHORT_CASE] = is_short(item)
             item.add_marker(pytest.mark.slow)
-        is_asked_for = item.config.option.protocol or item.config.option.golden
-        if item.get_closest_marker("soak_or_protocol") and not is_asked_for:
-            item.add_marker(pytest.mark.soak)
-        grows_in_soak = "scale" in fixtures or hasattr(item.obj, "hypothesis")
-        if grows_in_soak and item.config.option.markexpr.startswith("soak"):
-            item.add_marker(pytest.mark.soak)
-            item.add_marker(pytest.mark.timeout(3_600))
-        # The tests of one protocol share its runs, and the others of a file share its fixtures.
-        item.add_marker(pytest.mark.xdist_group(slug_of(item) or item.module.__name__))
 
 
 def is_short(item: pytest.Function) -> bool:
     """Tell whether the test is quick and needs only Python. Goldens and the core count as short."""
     marks = {mark.name for mark in item.iter_markers()}
-    return "core" in marks or "golden" in item.fixturenames or not marks & {"slow", "real_server"}
+    is_quick = "core" in marks or "golden" in item.fixturenames or "slow" not in marks
+    return is_quick and "soak" not in marks
+
+
+def is_long(item: pytest.Function, protocols: set[str]) -> bool:
+    """Tell whether only the long soak has the test, for somebody who works on these protocols."""
+    marks = item.iter_markers("long_soak")
+    return any(mark.kwargs.get("unless_working_on") not in protocols for mark in marks)
+
+
+# --- Which tests run ---------------------------------------------------------------------------
+
+
+def is_in_full_check(item: pytest.Function) -> bool:
+    return not (item.get_closest_marker("soak") or item.get_closest_marker("long_soak"))
 
 
 def is_in_first_check(item: pytest.Function, choice: Choice) -> bool:
     name, slug = name_of(item.path), slug_of(item)
-    if item.get_closest_marker("core"):
+    if item.get_closest_marker("soak") or is_long(item, {*choice.swept_protocols}):
+        return False
+    if item.get_closest_marker("core") or name in choice.journey_files:
         return True
-    is_sampled = slug not in SLUGS or slug in SWEEP_SAMPLE
+    is_sampled = slug not in SLUGS or slug in SAMPLE
     if is_sampled and f"{name}::{item.name}".startswith(choice.named_tests):
         return True
     is_of_other_protocol = slug in SLUGS and slug not in choice.protocols
@@ -163,38 +157,111 @@ def is_in_first_check(item: pytest.Function, choice: Choice) -> bool:
     return is_short(item) or (is_swept and item.stash.get(IS_SHORT_CASE, False))
 
 
+def is_affected(item: pytest.Function, choice: Choice) -> bool:
+    """Tell whether the test belongs to a changed file, however slow it is."""
+    name, slug = name_of(item.path), slug_of(item)
+    if name in choice.whole_files or f"{name}::{item.name}".startswith(choice.named_tests):
+        return True
+    return slug in choice.protocols if slug in SLUGS else name in choice.protocol_files
+
+
+def grows(item: pytest.Function) -> bool:
+    return "scale" in item.fixturenames or hasattr(item.obj, "hypothesis")
+
+
+@cache
+def named_in_full(config: pytest.Config) -> list[Path]:
+    """List the arguments whose slow tests run too: files, and the browser's, which are all slow."""
+    folder = config.invocation_params.dir
+    paths = [(folder / one.partition("::")[0]).resolve() for one in config.option.file_or_dir]
+    return [path for path in paths if path.is_file() or f"{name_of(path)}/".startswith(BROWSER)]
+
+
 def asks_for_slow_tests(config: pytest.Config) -> bool:
-    return bool(config.option.slow or config.option.keyword or config.option.markexpr != "not soak")
+    option = config.option
+    return any((option.suite, option.long, option.slow, option.keyword, option.markexpr))
 
 
 def is_chosen(item: pytest.Function, config: pytest.Config) -> bool:
-    if config.option.core_and_changed:
+    option = config.option
+    if any(one.endswith(f"{item.path.name}::{item.name}") for one in option.file_or_dir):
+        return True
+    if option.protocol and option.protocol not in (slug_of(item), protocol_of_file(item.path)):
+        return False
+    if option.long:
+        return is_long(item, set()) or grows(item)
+    if option.suite == "core":
         return is_in_first_check(item, config.stash[CHOICE])
-    if slug := config.option.protocol:
-        return slug in (slug_of(item), protocol_of_file(item.path))
-    if asks_for_slow_tests(config):
+    if option.suite == "all":
+        return is_in_full_check(item)
+    if option.suite == "soak" or option.protocol:
+        changed = config.stash[CHOICE].protocols if option.suite else ()
+        return not is_long(item, {*changed, option.protocol} - {None})
+    if option.golden and "golden" in item.fixturenames:
         return True
-    if any(item.path.resolve().is_relative_to(path) for path in config.stash[NAMED_IN_FULL]):
-        return True
-    if config.option.golden:
-        return "golden" in item.fixturenames
-    return is_short(item)
+    if asks_for_slow_tests(config) or any(map(item.path.is_relative_to, named_in_full(config))):
+        return not is_long(item, set())
+    return is_short(item) and not (option.golden or is_long(item, set()))
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
     """Skip the files of which no test would run. Importing them all takes many seconds."""
-    if config.option.core_and_changed and collection_path.match("test_*.py"):
-        return None if name_of(collection_path) in config.stash[CHOICE].files else True
-    slug = config.option.protocol
-    return True if slug and protocol_of_file(collection_path) not in (None, slug) else None
+    option, name = config.option, name_of(collection_path)
+    if f"{name}/" == BROWSER and option.suite == "core":
+        return None if config.stash[CHOICE].journey_files else True
+    if not collection_path.match("test_*.py"):
+        return None
+    if option.suite == "core":
+        is_needed = name in config.stash[CHOICE].files
+    elif option.suite == "all":
+        is_needed = not name.startswith(BROWSER_SOAK)
+    elif option.protocol:
+        is_needed = protocol_of_file(collection_path) in (None, option.protocol)
+    else:
+        wants_browser = asks_for_slow_tests(config) or named_in_full(config)
+        is_needed = wants_browser or not name.startswith(BROWSER)
+    return None if is_needed else True
 
 
-@pytest.hookimpl(tryfirst=True)  # before `-m` selects tests
-def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Function]) -> None:
-    add_markers(items)
+# --- Their order -------------------------------------------------------------------------------
+
+
+def group_of(item: pytest.Function) -> str:
+    """Name the tests that run in one process, because they share runs or fixtures."""
+    name = name_of(item.path)
+    if name.startswith(ON_ONE_CLUSTER):
+        return ON_ONE_CLUSTER
+    return name if name.startswith(BROWSER) else slug_of(item) or name
+
+
+def soak_ranks(items: list[pytest.Function], choice: Choice) -> dict[pytest.Function, int]:
+    """The changed files' tests come first, and of those the ones that the full check leaves out."""
+    return {item: is_in_full_check(item) if is_affected(item, choice) else 2 for item in items}
+
+
+def check_ranks(items: list[pytest.Function]) -> dict[pytest.Function, int]:
+    """At the end, a slow file would keep one process busy while the others wait."""
+    slow_files = {item.path for item in items if item.get_closest_marker("slow")}
+    return {
+        item: 0 if name_of(item.path).startswith(BROWSER) else 1 if item.path in slow_files else 2
+        for item in items
+    }
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Function]):
+    add_markers(items)  # before `-m` selects tests
     chosen = {item for item in items if is_chosen(item, config)}
     config.hook.pytest_deselected(items=[item for item in items if item not in chosen])
     items[:] = [item for item in items if item in chosen]
+    yield
+    is_soak = config.option.suite == "soak"
+    ranks = soak_ranks(items, config.stash[CHOICE]) if is_soak else check_ranks(items)
+    items.sort(key=ranks.__getitem__)  # within a rank, the order stays that of the seed
+    for item in items:
+        # xdist runs a group as a whole, so in the soak a group must not span two ranks.
+        rank = f" {ranks[item]:d}" if is_soak else ""
+        item.add_marker(pytest.mark.xdist_group(group_of(item) + rank))
 
 
 def pytest_terminal_summary(
@@ -202,10 +269,12 @@ def pytest_terminal_summary(
 ) -> None:
     """Say what was chosen, where the command does not show it."""
     option = config.option
-    has_folder = len(option.file_or_dir) > len(config.stash[NAMED_IN_FULL])
-    if option.core_and_changed:
+    has_folder = len(option.file_or_dir) > len(named_in_full(config))
+    if CHOICE in config.stash:
         files = len(config.stash[CHANGED])
         protocols = ", ".join(sorted(config.stash[CHOICE].protocols)) or "none"
         terminalreporter.line(f"Changed files: {files}. Protocols that they affect: {protocols}.")
+        if not has_chromium():
+            terminalreporter.line("Without Chromium, no journey has tested the changed scripts.")
     elif has_folder and not (option.protocol or option.golden or asks_for_slow_tests(config)):
         terminalreporter.line("A folder gives its short tests. Add --slow for the others.")

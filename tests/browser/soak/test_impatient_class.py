@@ -22,6 +22,7 @@ from tests.support.browser.slow_connection import SlowConnection, slow_connectio
 from tests.support.browser.stage import Stage
 from tests.support.rooms.captioned_run import FIGURE_8, STEPS
 from tests.support.rooms.stored_log import Log, log_of
+from tests.support.seeds import seeded
 from tests.support.serving import Site
 
 STILL = {"reduced_motion": "reduce"}
@@ -170,7 +171,7 @@ def impatient_class(
         for stage, relay, path in zip(stages, relays, paths, strict=True):
             stage.page.goto(relay.url + path)
             expect(words(stage)).to_contain_text(("nobody", "follow")[stage.page not in pages[:2]])
-        everybody = ImpatientClass(site, lesson.code, stages, relays, Random(seed))
+        everybody = ImpatientClass(site, lesson.code, stages, relays, seeded(seed))
         everybody.open_steps(stages[0])  # scripts that an outage interrupts are not loaded again
         for relay in relays:
             relay.round_trip_s = ROUND_TRIP_S

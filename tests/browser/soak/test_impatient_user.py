@@ -1,7 +1,6 @@
 """A user who waits for nothing, on a connection with 300 ms of delay and short outages."""
 
 import json
-import random
 import re
 from collections import Counter
 from contextlib import suppress
@@ -14,6 +13,7 @@ import protocols
 from tests.support.browser.live import changes
 from tests.support.browser.slow_connection import slow_connection
 from tests.support.browser.stage import Stage
+from tests.support.seeds import seeded
 from tests.support.variants import in_long_soak
 
 SLUGS = ("raft", "two-phase-commit", *in_long_soak("pbft", "paxos", "bully"))
@@ -54,7 +54,7 @@ def wish_in(text):
 class ImpatientUser:
     def __init__(self, page, connection, slug, seed):
         self.page, self.connection, self.stage = page, connection, Stage(page)
-        self.random, self.counts = random.Random(f"{slug} {seed}"), Counter()
+        self.random, self.counts = seeded(f"{slug} {seed}"), Counter()
         self.simulated, self.log = [], []
         page.on("websocket", lambda socket: socket.on("framereceived", self.hear))
         page.add_init_script(COUNT_UNANSWERED)

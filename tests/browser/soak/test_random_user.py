@@ -20,6 +20,7 @@ from protocols.__main__ import main
 from protocols.kernel.common.twins import is_second_copy
 from protocols.kernel.common.values import plain
 from tests.support.browser.stage import Stage, choose, unfold
+from tests.support.seeds import seeded
 from tests.support.world_states import WorldState, moments
 
 CHANGES_PER_WALK = 30
@@ -240,7 +241,7 @@ def check_panel(panel: Locator, node: dict[str, Any], fields: tuple, *, ended: b
 
 def walk(page: Page, slug: str, seed: int, changes_max: int, *, live: bool = False) -> None:
     """Prints each move with its link, which pytest shows if the walk fails."""
-    rng = Random(f"{slug} {seed}")
+    rng = seeded(f"{slug} {seed}")
     page.emulate_media(reduced_motion="reduce")
     page.add_init_script(NOTE_COMMANDS)
     about = protocols.describe(slug)

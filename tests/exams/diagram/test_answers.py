@@ -1,12 +1,12 @@
 """The clocks, concurrency and cuts of a drawn diagram."""
 
 from itertools import combinations
-from random import Random
 
 import pytest
 
 import protocols
 from tests.support.diagrams import IDS, answer_to, figure_at, random_sketch
+from tests.support.seeds import seeded
 
 SEEDS = range(60)
 
@@ -16,7 +16,7 @@ def link(*changes: str, settings: str = "n=3") -> str:
 
 
 def sketch_of(seed: int):
-    random = Random(seed)
+    random = seeded(seed)
     return random_sketch(random, random.randint(2, 4), random.randint(1, 7)), random
 
 

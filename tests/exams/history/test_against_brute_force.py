@@ -3,7 +3,6 @@
 from collections import Counter
 from dataclasses import replace
 from itertools import pairwise
-from random import Random
 
 import pytest
 
@@ -12,6 +11,7 @@ from protocols.exams.history.checks import check
 from protocols.exams.history.reasons import explain
 from protocols.services import linearizability
 from tests.support.history.brute_force import explains, holds, part_of, random_history
+from tests.support.seeds import seeded
 
 
 def smaller_conflicts(history, conflict):
@@ -28,12 +28,12 @@ def smaller_conflicts(history, conflict):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("count", "operations_max"), [(600, 6), pytest.param(3_000, 7, marks=pytest.mark.soak)]
+    ("count", "operations_max"), [(600, 6), pytest.param(3_000, 7, marks=pytest.mark.long_soak)]
 )
 def test_verdicts_orders_and_conflicts(count, operations_max):
     seen = Counter()
     for seed in range(count):
-        history = random_history(Random(seed), operations_max)
+        history = random_history(seeded(seed), operations_max)
         verdicts = check(history)
         seen[tuple(verdict.outcome for verdict in verdicts.values())] += 1
         for model, verdict in verdicts.items():
@@ -53,7 +53,7 @@ def test_verdicts_orders_and_conflicts(count, operations_max):
 @pytest.mark.slow
 def test_no_argument_refutes_a_sequentially_consistent_history():
     for seed in range(400):
-        history = random_history(Random(seed), 6)
+        history = random_history(seeded(seed), 6)
         everything = [
             i for i, one in enumerate(history.operations) if one.writes or not one.pending
         ]
@@ -75,7 +75,7 @@ def test_larger_histories_agree_with_the_check_of_runs():
 
     compared = Counter()
     for seed in range(300):
-        history = random_history(Random(seed), 14, clients="ABCDEFGH")
+        history = random_history(seeded(seed), 14, clients="ABCDEFGH")
         if any(a.client == b.client and a.end == b.start for a, b in pairwise(history.operations)):
             continue  # that check knows no program order
         recorded = [
@@ -98,7 +98,7 @@ def test_larger_histories_agree_with_the_check_of_runs():
 
 @pytest.mark.parametrize("steps", [5, 12, 25])
 def test_too_few_steps_give_no_wrong_verdict(monkeypatch, steps):
-    histories = [random_history(Random(seed), 6) for seed in range(100)]
+    histories = [random_history(seeded(seed), 6) for seed in range(100)]
     truths = [check(history) for history in histories]
     monkeypatch.setattr(orders, "STEPS_MAX", steps)
     outcomes = set()
@@ -113,7 +113,7 @@ def test_too_few_steps_give_no_wrong_verdict(monkeypatch, steps):
 
 def test_times_matter_only_for_linearizability():
     for seed in range(100):
-        history = random_history(Random(seed), 6)
+        history = random_history(seeded(seed), 6)
         first, *others = history.operations
         partly = check(replace(history, operations=(replace(first, start=None, end=None), *others)))
         linearizable, *weaker = (verdict.outcome for verdict in check(history).values())

@@ -3,7 +3,6 @@
 from collections import Counter
 from dataclasses import replace
 from itertools import product
-from random import Random
 
 import pytest
 
@@ -13,6 +12,7 @@ from protocols.exams.history.examples import EXAMPLES
 from protocols.exams.history.notation import read_history
 from tests.support.history.brute_force import random_history
 from tests.support.history.rewriting import outcomes
+from tests.support.seeds import seeded
 
 DURING_A_WRITE = "P1: W(x)1 [1,9]\nP2: R(x)0 [2,4]  R(x)1 [6,8]\nP3: R(x)0 [3,7]"
 
@@ -61,7 +61,7 @@ def test_a_verdict_has_a_condition_exactly_if_another_initial_value_changes_it()
     for seed in range(150):
         text = "\n".join(
             f"{one.client}: {one} [{one.start},{'' if one.pending else one.end}]"
-            for one in random_history(Random(seed), 5).operations
+            for one in random_history(seeded(seed), 5).operations
         )
         history, answered = read_history(text), answer(text)
         values = {"other", *(v for one in history.operations for v in (one.value, one.expected))}

@@ -3,13 +3,13 @@
 from collections import Counter
 from dataclasses import replace
 from itertools import product
-from random import Random
 
 import pytest
 
 from protocols.exams.history.answer import answer
 from tests.support.history.brute_force import random_history
 from tests.support.history.rewriting import meaning, outcomes, page_rewriter
+from tests.support.seeds import seeded
 
 READ_OF_ZERO = "0 :invoke :read nil\n0 :ok :read 0\n1 :invoke :write 1\n1 :ok :write 1"
 INITIAL_LINES = [
@@ -97,7 +97,7 @@ def check_rewriting(text, rewrite):
 def test_rewriting_any_history_keeps_all_its_verdicts(notation, initial, rewrite):
     verdicts, found = Counter(), set()
     for seed in range(HISTORIES_OF_EACH_KIND):
-        random = Random(f"{initial} {seed}")
+        random = seeded(f"{initial} {seed}")
         operations = varied_history(random)
         before = check_rewriting("\n".join([initial, *notation(operations, random)]), rewrite)
         verdicts.update(enumerate(outcomes(before)))

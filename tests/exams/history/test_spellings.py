@@ -1,7 +1,6 @@
 """However a history is spelled, it gets the clean one's verdicts or a message with the cause."""
 
 from dataclasses import replace
-from random import Random
 
 import pytest
 
@@ -9,6 +8,7 @@ from protocols.exams.history.answer import answer
 from protocols.exams.history.checks import MODELS
 from protocols.exams.history.notation import read_history
 from tests.support.history.brute_force import holds, random_history
+from tests.support.seeds import seeded
 
 STALE = ["no", "yes", "yes"]
 CLEAN = "P1: W(x)1 [1,2]\nP2: R(x)nil [3,4]"
@@ -191,7 +191,7 @@ def with_failures(history, random):
 def test_failed_and_unanswered_operations_agree_with_the_definitions():
     seen = set()
     for seed in range(400):
-        random = Random(seed)
+        random = seeded(seed)
         history = with_failures(random_history(random, 6), random)
         happened = tuple(one for one in history.operations if not one.aborted)
         truths = [holds(replace(history, operations=happened), model) for model in MODELS]

@@ -1,7 +1,6 @@
 """Keyed randomness: an intervention leaves the random numbers of everything else unchanged."""
 
 from collections import Counter
-from random import Random
 
 import pytest
 
@@ -11,15 +10,16 @@ from tests.support.kernel.campaign import EVERY, harsh_scenario
 from tests.support.kernel.divergence import difference, parted
 from tests.support.kernel.toys import parse
 from tests.support.random_scenarios import random_scenario
+from tests.support.seeds import seeded
 from tests.support.variants import sampled
 
-PAIRS = 20  # ./dev soak: a thousand
+PAIRS = 20  # the long soak has a thousand
 WITH_DROPS = [slug for slug in EVERY if slug not in catalogue() or Fault.DROP in get(slug).faults]
 
 
 def pair(slug, number):
     """A run with interventions of every kind, and the same with one message of it dropped."""
-    rng = Random(f"common {slug} {number}")
+    rng = seeded(f"common {slug} {number}")
     scenario = harsh_scenario(slug, number)
     while True:
         one = Run(scenario).finish()
@@ -57,7 +57,7 @@ def test_before_it_hears_of_the_drop_every_lifeline_is_the_same(slug):
     assert seen["fifo"] and seen["free"] and seen["parted"] and seen["whole"]
 
 
-@pytest.mark.soak
+@pytest.mark.long_soak
 @pytest.mark.parametrize("slug", WITH_DROPS)
 def test_a_thousand_drops(slug):
     check(slug, range(PAIRS, 1_000))

@@ -13,6 +13,7 @@ from protocols import Run, Scenario
 from protocols.kernel.scenario.intervention import Heal
 from tests.support.protocol_facts import facts_of, where_to_say
 from tests.support.random_scenarios import Occurring, edited, makers, random_scenario
+from tests.support.seeds import seeded
 from tests.support.variants import sampled
 
 EXTRA_TICKS = 150
@@ -53,7 +54,7 @@ def with_late_fault(slug: str, rng: Random) -> Scenario:
 def check(slug: str, numbers: range) -> None:
     compared, wrong = 0, []
     for number in numbers:
-        scenario = with_late_fault(slug, Random(f"ending {slug} {number}"))
+        scenario = with_late_fault(slug, seeded(f"ending {slug} {number}"))
         run = Run(scenario)
         if run.extend(2_000):
             continue
@@ -80,7 +81,7 @@ def test_going_on_changes_no_result(slug):
     check(slug, range(24))
 
 
-@pytest.mark.soak
+@pytest.mark.long_soak
 @pytest.mark.parametrize("slug", CHECKED)
 def test_going_on_changes_no_result_in_many_scenarios(slug):
     check(slug, range(24, 500))

@@ -2,7 +2,6 @@
 
 import re
 from contextlib import suppress
-from random import Random
 
 import pytest
 
@@ -16,6 +15,7 @@ from protocols.teaching.game.playing import begin
 from tests.support.kernel.audit import audit
 from tests.support.kernel.toys import SHELF, parse, run
 from tests.support.random_scenarios import Occurring, edited, makers, random_scenario
+from tests.support.seeds import seeded
 
 RAFT = "raft/?n=3&live=1&until=12&do=fire:s1.election@1&do="
 TWO_LEADERS = f"{RAFT}twin:s2:s1/s3@0&do=fire:s3.election@1"
@@ -27,7 +27,7 @@ def channels(found, since=0):
 
 
 def with_twins(slug, number):
-    rng = Random(f"{slug} {number}")
+    rng = seeded(f"{slug} {number}")
     scenario = random_scenario(slug, rng)
     here = Occurring(scenario, Run(scenario).finish(), rng)
     for node in rng.choices(here.nodes, k=3):
@@ -159,14 +159,14 @@ def test_the_events_add_up_and_keep_to_the_sides(toy):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("toy", SHELF)
-@pytest.mark.parametrize("runs", [4, pytest.param(100, marks=pytest.mark.soak)])
+@pytest.mark.parametrize("runs", [4, pytest.param(100, marks=pytest.mark.long_soak)])
 def test_a_branch_equals_a_fresh_run(toy, runs, monkeypatch):
     monkeypatch.setattr("protocols.run.SNAPSHOT_EVERY", 1)
     monkeypatch.setattr("protocols.frontends.stage.rolling_run.RECENT_SPACING", 1)
     for number in range(runs):
         whole = with_twins(toy, number)
         fresh = Run(whole).finish()
-        before = (Run, RollingRun)[number % 2](whole.remove(str(Random(number).choice(whole.do))))
+        before = (Run, RollingRun)[number % 2](whole.remove(str(seeded(number).choice(whole.do))))
         before.finish().beside(-1)
         branched = before.branch(whole)[0].finish()
         assert branched.events == fresh.events, whole.text

@@ -14,7 +14,7 @@ from tests.support.rooms.room_client import Person, new_room, people
 from tests.support.serving import ROOT, environment
 from tests.support.short_link_client import shorten, target_of
 
-pytestmark = pytest.mark.real_server
+pytestmark = pytest.mark.slow
 
 RUN = "/bully/?n=3"
 CREATE_TABLES = "from playground.infrastructure.database import tables; tables.create_tables()"

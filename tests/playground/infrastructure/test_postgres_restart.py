@@ -11,7 +11,7 @@ from tests.support.local_servers import PostgresServer
 from tests.support.serving import migrate
 from tests.support.short_link_client import request, shorten
 
-pytestmark = pytest.mark.real_server
+pytestmark = pytest.mark.slow
 
 
 def test_no_request_fails_once_postgresql_is_back(statics: Path, tmp_path: Path):

@@ -9,7 +9,7 @@ from scripts.local_servers import wait_for
 from tests.support.forked_site import ForkedSite
 from tests.support.local_servers import RedisServer
 
-pytestmark = pytest.mark.real_server
+pytestmark = pytest.mark.slow
 
 
 def test_each_outage_has_two_lines_also_at_the_start(statics: Path, tmp_path: Path):

@@ -107,8 +107,8 @@ def test_deliberate_bugs_are_found_within_their_faults(slug, bug):
     ("networks", "turns", "widen"),
     [
         pytest.param(["2"], 8, False, marks=pytest.mark.slow),
-        pytest.param(["1", "2", "3", "1-3", "2-6"], 40, False, marks=pytest.mark.soak),
-        pytest.param(["1", "2", "3", "1-3", "2-6"], 40, True, marks=pytest.mark.soak),
+        pytest.param(["1", "2", "3", "1-3", "2-6"], 40, False, marks=pytest.mark.long_soak),
+        pytest.param(["1", "2", "3", "1-3", "2-6"], 40, True, marks=pytest.mark.long_soak),
     ],
 )
 @pytest.mark.parametrize("start", RELY_ON_TIMING)

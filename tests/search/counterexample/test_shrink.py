@@ -1,13 +1,13 @@
 """A shrunk run shows the same violation, is never larger, and needs each of its interventions."""
 
 from itertools import islice
-from random import Random
 
 import pytest
 
 import protocols
 from protocols import Run, errors, parse, shrink
 from tests.support.random_scenarios import random_scenario
+from tests.support.seeds import seeded
 
 LIES = protocols.preset("byzantine-generals", "scripted-split")
 SHORT = [
@@ -40,7 +40,7 @@ def test_what_does_not_matter_is_gone(scenario, name, left):
 @pytest.mark.slow
 @pytest.mark.parametrize("slug", ["bully", "byzantine-generals", "paxos", "chain-replication"])
 def test_random_runs_become_as_short_as_they_can(slug):
-    drawn = (random_scenario(slug, Random(f"{slug} {i}"), most=12) for i in range(400))
+    drawn = (random_scenario(slug, seeded(f"{slug} {i}"), most=12) for i in range(400))
     wrong = ((one, sorted(red(one))) for one in drawn if len(one.do) > 3)
     for scenario, names in islice(((one, names) for one, names in wrong if names), 4):
         short = shrink(scenario, names[0])

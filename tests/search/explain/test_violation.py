@@ -16,7 +16,7 @@ BROKEN = [
 ]
 FIRST_OF_EACH_PROTOCOL = dict(reversed(BROKEN)).items()
 STORIES = [
-    pytest.param(*one, marks=[] if one in FIRST_OF_EACH_PROTOCOL else [pytest.mark.soak])
+    pytest.param(*one, marks=[] if one in FIRST_OF_EACH_PROTOCOL else [pytest.mark.long_soak])
     for one in BROKEN
 ]
 TWO_PHASE = "two-phase-commit/?n=2"

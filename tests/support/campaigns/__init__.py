@@ -39,6 +39,7 @@ from tests.support.campaigns.schedules import schedules_of
 from tests.support.campaigns.settings import cluster_sizes, free_play, setting, unusual_setting
 from tests.support.campaigns.stalls import reason_for
 from tests.support.protocol_facts import facts_of
+from tests.support.seeds import SEED
 
 CHANGED_SHARES = (0, 0, 0.2, 0.5)
 """of the parameters"""
@@ -249,14 +250,15 @@ CAMPAIGNS = {
     beyond_budget: 24,
     written_schedules: 100,
 }
-"""each with its number of runs for one protocol outside the soak"""
+"""each with its number of runs for one protocol outside the long soak"""
 FINITE = (short_partitions, changed_presets, written_schedules)
+TEST_SEED = SEED or 1
 
 
 def sample(campaign, slug: str, scale: int) -> Iterator[Case]:
-    """The cases of a test. With a `scale` above 1, as in the soak, a finite campaign is whole."""
+    """The cases of a test. With the long soak's `scale`, a finite campaign is whole."""
     is_whole = scale > 1 and campaign in FINITE
-    return islice(campaign(slug, 1), None if is_whole else CAMPAIGNS[campaign] * scale)
+    return islice(campaign(slug, TEST_SEED), None if is_whole else CAMPAIGNS[campaign] * scale)
 
 
 def unexplained(case: Case, counts: Counter, *, reads_page: bool = False) -> Finding | None:

@@ -56,7 +56,7 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
     parser.add_argument("slugs", nargs="*")
     parser.add_argument("--list", action="store_true", help="print each unexplained branch")
-    parser.add_argument("--scale", type=int, default=1, help="10 is the size of the soak")
+    parser.add_argument("--scale", type=int, default=1, help="10 is the size of the long soak")
     options, total = parser.parse_args(), Counter()
     # An entry for shared code may be needed only by a protocol that was not asked for.
     expected, used = set(() if options.slugs else IN_SHARED_CODE), set()

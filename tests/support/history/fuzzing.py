@@ -7,7 +7,6 @@ import json
 import resource
 import signal
 import sys
-from pathlib import Path
 from random import Random
 from time import monotonic
 
@@ -19,7 +18,6 @@ from tests.support.history.rewriting import meaning, page_rewriter
 
 MEMORY_MAX_BYTES = 400 * 2**20
 INPUT_MAX_CPU_SECONDS = 5
-ROOT = Path(__file__).parents[3]
 SAMPLES = [
     "0 :invoke :cas [1 [2 3]]\n1 :invoke :read [1 nil]\n0 :fail :cas [1 [2 3]]\n1 :ok :read [1 3]",
     "x=0\njepsen.util 0 :invoke :read nil\nWARN b.c: {:d\n #e[]}\n\tat f.g(h)\n0 :ok :read 0",

@@ -10,20 +10,20 @@ import sys
 from functools import cache
 from hashlib import sha256
 from pathlib import Path
-from random import Random
 
 import protocols
 from protocols import Run, Scenario
 from tests.support.kernel.toys import SHELF, parse
 from tests.support.random_scenarios import random_scenario
+from tests.support.seeds import seeded
 
 ROOT = Path(__file__).parents[3]
 EVERY = (*protocols.catalogue(), *SHELF)
-SIZE = 60  # ./dev soak: two thousand
+SIZE = 60  # the long soak has two thousand
 
 
 def _scenario(slug: str, number: int) -> Scenario:
-    return random_scenario(slug, Random(f"{slug} {number}"), gentle=number % 2 == 1)
+    return random_scenario(slug, seeded(f"{slug} {number}"), gentle=number % 2 == 1)
 
 
 _kept_scenario = cache(_scenario)  # drawing one takes longer than simulating it
@@ -51,7 +51,7 @@ def campaign(slug: str) -> tuple[Run, ...]:
 def shorter_runs(slug: str, count: int, scale: int) -> list[Run]:
     """`count` runs of the campaign, without the few long ones that would take most of the time.
 
-    In ./dev soak, `scale` times as many, of any length.
+    In the long soak, `scale` times as many, of any length.
     """
     if scale > 1:
         return list(campaign(slug)[: count * scale])

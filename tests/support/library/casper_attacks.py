@@ -2,9 +2,9 @@
 
 from collections import defaultdict
 from itertools import combinations, permutations
-from random import Random
 
 import protocols
+from tests.support.seeds import seeded
 
 STAKES = ((32, 32, 32), (32, 32, 32, 32), (50, 30, 20, 20), (10, 25, 25, 20, 10))
 EPOCHS = 6
@@ -12,7 +12,7 @@ EPOCHS = 6
 
 def attack(seed):
     """A finished run, the stakes, and the traitors, which have at least a third of the stake."""
-    rng = Random(seed)
+    rng = seeded(seed)
     stakes = {f"v{i}": stake for i, stake in enumerate(rng.choice(STAKES))}
     honest, traitors = rng.sample(list(stakes), len(stakes)), []
     while 3 * sum(map(stakes.get, traitors)) < sum(stakes.values()):

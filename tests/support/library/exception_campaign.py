@@ -15,6 +15,7 @@ from protocols.kernel.authoring.property import Nature
 from protocols.pictures.content.story import account_after
 from protocols.search.mutation_setting import without_faults
 from tests.support.random_scenarios import Occurring, base, edited, makers
+from tests.support.seeds import seeded
 
 EVENTS_MAX = 400  # of one run
 FAULTS_MAX = 8  # interventions that are added to a run, besides restarts
@@ -31,7 +32,7 @@ def variants(slug: str) -> list[str]:
 
 def disturbed_scenario(slug: str, bug: str, number: int) -> Scenario:
     """A normal case, a preset or random parameters, with faults; every second one is live."""
-    rng = Random(f"{slug} {bug} {number}")
+    rng = seeded(f"{slug} {bug} {number}")
     scenario = starting_point(slug, bug, rng)._replace(seed=rng.randrange(1_000))
     undisturbed = Run(scenario)
     undisturbed.extend(EVENTS_MAX // 2)
@@ -109,7 +110,7 @@ def search(slug: str, bug: str, seed: int) -> Iterator[Scenario]:
 
     Both look for one random property, so that they go on after another one is violated.
     """
-    rng = Random(f"{slug} {bug} search {seed}")
+    rng = seeded(f"{slug} {bug} search {seed}")
     scenario = _small(slug, bug)
     protocol = scenario.protocol
     kinds = [kind for kind in (*COUNTED, Fault.TRAITOR) if kind in protocol.faults]

@@ -18,6 +18,7 @@ from tests.support.library.exception_campaign import EVENTS_MAX, starting_point,
 from tests.support.library.player import Player
 from tests.support.library.preset_runs import annotated
 from tests.support.random_scenarios import Occurring, edited, makers
+from tests.support.seeds import seeded
 
 REST_TICK = 40
 WATCHED_TICKS = 40  # as CONSEQUENCE_TICKS of the page
@@ -100,7 +101,7 @@ def first_lie(player: Player) -> str:
 
 def liar_scenario(slug: str, number: int) -> Scenario:
     """One or two liars, some of which stop or lie once, with requests and other faults."""
-    rng = Random(f"{slug} liar {number}")
+    rng = seeded(f"{slug} liar {number}")
     bug = rng.choice(variants(slug)) if rng.random() < 0.2 else ""
     scenario = starting_point(slug, bug, rng)._replace(seed=rng.randrange(1_000))
     if number % 2:

@@ -7,6 +7,7 @@ import protocols
 from protocols.kernel.common.errors import Refused
 from protocols.kernel.scenario.validation import MENU
 from tests.support.library.player import Player
+from tests.support.seeds import seeded
 
 KINDS = ("crash", "crash", "late crash", "cut", "one-way cut", "hold", "pause")
 KINDS += ("drop", "drop", "delay", "copy", "traitor", "twin", "net", "bug")
@@ -16,7 +17,7 @@ SETTLING_TICKS = (8, 20, 45, 45)
 
 
 def disturbed(slug: str, seed: int) -> Player:
-    rng, about = Random(f"causes {slug} {seed}"), protocols.describe(slug)
+    rng, about = seeded(f"causes {slug} {seed}"), protocols.describe(slug)
     scenario = protocols.parse(about["free_play"])
     possible = [kind for kind in KINDS if _is_possible(scenario, kind)]
     kinds = rng.sample(possible, min(rng.randint(1, 4), len(possible)))
@@ -46,7 +47,7 @@ def disturbed(slug: str, seed: int) -> Player:
 
 def blocked_and_repaired(slug: str, seed: int) -> Player:
     """A fault that is long over, then enough faults to block a request, and then their repair."""
-    rng, player = Random(f"repaired {slug} {seed}"), Player(slug)
+    rng, player = seeded(f"repaired {slug} {seed}"), Player(slug)
     nodes = list(player.scenario.protocol.places)
     if _is_possible(player.scenario, "pause"):
         player.add(f"pause:{rng.choice(nodes)}@2-{rng.choice((4, 14))}")
@@ -66,7 +67,7 @@ def bug_among_many_faults(slug: str, seed: int) -> Player | None:
 
     None if no scenario of the protocol does that while it is live.
     """
-    rng = Random(f"many faults {slug} {seed}")
+    rng = seeded(f"many faults {slug} {seed}")
     links = [preset["query"] for preset in protocols.describe(slug)["presets"]]
     rng.shuffle(links)
     for link in sorted(links, key=lambda link: "mutation=" not in link):

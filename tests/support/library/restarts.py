@@ -1,15 +1,14 @@
 """Runs of a replicated store in which servers crash and restart while clients send updates."""
 
-from random import Random
-
 from protocols import Run, parse
+from tests.support.seeds import seeded
 
 BUSY_TICKS, QUIET_TICKS = 100, 100
 
 
 def crashes_and_restarts(link, servers, seed):
     """Each of the servers crashes three times at most; C1 and C2 send updates all the time."""
-    rng, do = Random(f"{link} {servers} {seed}"), []
+    rng, do = seeded(f"{link} {servers} {seed}"), []
     for server in servers:
         tick = 0
         for _ in range(3):

@@ -8,6 +8,7 @@ from random import Random
 import protocols
 from protocols.kernel.authoring.property import Nature
 from protocols.kernel.simulation.simulation import simulate
+from tests.support.seeds import seeded
 
 VARIANTS = {
     "pbft": ("requests=2&patience=5", "requests=3", "requests=3&patience=5&endless=1"),
@@ -20,7 +21,7 @@ PHASE_TICKS = (1, 2, 3, 5, 8, 13, 21)
 
 
 def attack(slug: str, seed: int, query: str = "", twins: int = 1) -> str:
-    random = Random(seed)
+    random = seeded(seed)
     network = f"seed={seed}&net={random.choice(('1', '1', '1-3'))}&until={TICKS}"
     link = f"{slug}?{random.choice(VARIANTS[slug])}&{network}&{query}".rstrip("&")
     nodes = list(protocols.parse(link).protocol.places)

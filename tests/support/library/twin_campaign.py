@@ -12,6 +12,7 @@ from protocols.kernel.common.twins import second_copy
 from protocols.kernel.execution.state_machine import GlobalState
 from tests.support.library.exception_campaign import EVENTS_MAX, starting_point, variants
 from tests.support.random_scenarios import Occurring, edited, makers
+from tests.support.seeds import seeded
 
 DRAWS_MAX = 200  # of starting points, until one has the role
 CHANGES = (0, 1, 3, 8, 20)
@@ -28,7 +29,7 @@ def roles(slug: str) -> list[str]:
 
 def twin_scenario(slug: str, role: str, number: int) -> Scenario:
     """Every second one is live, and every third has another twin, of any role."""
-    rng = Random(f"{slug} {role} twin {number}")
+    rng = seeded(f"{slug} {role} twin {number}")
     scenario, node = _with_role(slug, role, rng)
     if number % 2:
         scenario = scenario.as_live()._replace(until=rng.randint(60, 200))
@@ -55,7 +56,7 @@ def twin_scenario(slug: str, role: str, number: int) -> Scenario:
 
 def restless_scenario(slug: str, role: str, number: int) -> Scenario:
     """Many requests, and a twin that changes sides every few ticks, so its copies soon differ."""
-    rng = Random(f"{slug} {role} restless {number}")
+    rng = seeded(f"{slug} {role} restless {number}")
     scenario, twin = _with_role(slug, role, rng)
     here = Occurring(scenario, Run(scenario), rng)
     ticks = range(rng.randrange(RESTLESS_TICKS // 4), RESTLESS_TICKS, rng.choice((1, 2, 3, 7)))

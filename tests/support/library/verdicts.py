@@ -23,6 +23,7 @@ from protocols.views.past import ROUTINE, Past
 from tests.support import campaigns
 from tests.support.campaigns.buttons import buttons_of, requests_of
 from tests.support.protocol_facts import facts_of
+from tests.support.seeds import seeded
 
 WAITS = ("Waiting", "Stuck")
 CAMPAIGN_EVERY_RUNS = 8
@@ -43,7 +44,7 @@ def disturbed_runs(slug: str, seed: int) -> Iterator[Run]:
     campaign = campaigns.random_runs(slug, seed)
     for number in count(1):
         if number % CAMPAIGN_EVERY_RUNS:
-            yield _disturbed_free_play(slug, Random(f"verdicts {slug} {seed} {number}"))
+            yield _disturbed_free_play(slug, seeded(f"verdicts {slug} {seed} {number}"))
         else:
             yield Run(next(campaign).scenario).finish()
 

@@ -15,7 +15,7 @@ from scripts.local_servers import MissingProgram, program, wait_for
 from tests.support.installed import environment, run
 from tests.support.serving import COMPLAINT, ROOT
 
-PYTHON = ROOT / "var/windows-python/python.exe"  # from ./dev soak
+PYTHON = ROOT / "var/windows-python/python.exe"  # from ./dev soak --long
 CONSOLE = Path(__file__).with_name("console.py")
 USER = "Jörg Müller"
 CODE_PAGE = "cp1252"

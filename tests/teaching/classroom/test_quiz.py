@@ -3,7 +3,6 @@
 from cProfile import Profile
 from functools import cache
 from itertools import pairwise
-from random import Random
 
 import pytest
 
@@ -29,6 +28,7 @@ from tests.support.call_counts import calls_of
 from tests.support.kernel.campaign import harsh_scenario
 from tests.support.library.player import Player
 from tests.support.library.progress import progress_of
+from tests.support.seeds import seeded
 from tests.support.variants import sampled
 
 RAFT = "raft/?n=5&t=6&h=3&logs=empty&seed=8&live=1&until=130&do=request:s5:submit:command=a@10"
@@ -318,7 +318,7 @@ def test_a_step_under_another_label_is_not_called_missing():
 @pytest.mark.parametrize("slug", sampled(catalogue()))
 def test_an_answer_after_overlapping_faults_stays_true_when_the_run_goes_on(slug, scale):
     for seed in range(scale):
-        rng, player = Random(f"overlap {slug} {seed}"), Player(slug)
+        rng, player = seeded(f"overlap {slug} {seed}"), Player(slug)
         if player.latest("button"):
             player.wait(20).request()
         menu = [one for one in KINDS if MENU[one] in player.scenario.protocol.faults]
@@ -378,7 +378,7 @@ def assert_events_agree(run: Run, count: int, question: Question) -> None:
 
 @pytest.mark.parametrize("slug", sampled(catalogue()))
 def test_the_run_itself_answers(slug: str, scale: int):
-    rng, asked = Random(f"quiz {slug}"), 0
+    rng, asked = seeded(f"quiz {slug}"), 0
     for number in range(RUNS * scale):
         run = Run(harsh_scenario(slug, number)).finish()
         again = Run(parse(run.scenario.text))

@@ -1,6 +1,5 @@
 """The game: whatever players answer, it remains a valid run, and nobody sees who lies."""
 
-import random
 from collections.abc import Callable, Iterator
 
 import pytest
@@ -13,6 +12,7 @@ from protocols.kernel.simulation.event import canonical
 from protocols.teaching.classroom.masked_run import Sight, masked, masked_before_moves
 from protocols.teaching.game.cards import NOTHING, Turn, Words
 from protocols.teaching.game.playing import Frontier, Game, act, begin, frontier, player, settle
+from tests.support.seeds import seeded
 
 GENERALS = "byzantine-generals/?n=4&m=1"
 DEEP = "byzantine-generals/?n=5&m=2&seed=4"
@@ -33,7 +33,7 @@ def honestly(_: Frontier, turn: Turn) -> Words:
 
 def at_random(seed: int) -> Answer:
     """Anything that is offered."""
-    luck = random.Random(seed)
+    luck = seeded(seed)
 
     def answer(_: Frontier, turn: Turn) -> Words:
         return tuple(
@@ -45,7 +45,7 @@ def at_random(seed: int) -> Answer:
 
 def rounds(game: Game, answer: Answer, seed: int = 0) -> Iterator[tuple[Game, Frontier]]:
     """The game, each time that somebody has answered, in any order; at last its end."""
-    luck = random.Random(seed)
+    luck = seeded(seed)
     while True:
         front = frontier(game)
         yield game, front

@@ -3,10 +3,10 @@
 import csv
 import io
 from collections import Counter
-from random import Random
 
 import pytest
 
+from tests.support.seeds import seeded
 from tests.teaching.homework.platform_exports import EXPORTS, export
 
 START = "http://a.example/two-generals/?r=3"
@@ -46,7 +46,7 @@ def with_solution(rng, rows, answers_at):
 
 @pytest.mark.parametrize("seed", range(3))
 def test_a_solution_in_any_other_column_under_any_heading_earns_no_mark(check, seed):
-    rng, statuses = Random(seed), Counter()
+    rng, statuses = seeded(seed), Counter()
     for _ in range(150):
         choices = rng.sample(NO_SOLUTIONS, rng.randint(1, 3))
         answers = rng.choices(choices, k=rng.randint(1, 4))

@@ -4,7 +4,6 @@ import json
 import re
 from functools import cache
 from pathlib import Path
-from random import Random
 
 import pytest
 
@@ -16,6 +15,7 @@ from protocols.teaching.lessons.errors import BadLesson
 from protocols.teaching.lessons.file_text import decode
 from protocols.teaching.lessons.reader import read_lesson
 from tests.support.lessons.outline import outline
+from tests.support.seeds import seeded
 
 FOLDER = Path(__file__).parents[3] / "protocols/teaching/lessons/tours"
 TOURS = {path.stem: path.read_text("utf-8") for path in sorted(FOLDER.glob("*.md"))}
@@ -150,7 +150,7 @@ def check_edits(name, seeds):
     assert original["warnings"] == []
     expected = outline(original)
     for seed in seeds:
-        random = Random(f"{name} {seed}")
+        random = seeded(f"{name} {seed}")
         text, edit = edited(source, random)
         try:
             file = read_lesson(decode(text.encode(random.choice(ENCODINGS))))
@@ -169,7 +169,7 @@ def test_a_tour_has_no_warning_and_survives_edits(name):
     check_edits(name, range(1 if name.startswith("failure-") else 3))
 
 
-@pytest.mark.soak
+@pytest.mark.long_soak
 @pytest.mark.parametrize("name", TOURS)
 def test_a_tour_survives_many_edits(name):
     check_edits(name, range(1, 150))

@@ -44,7 +44,7 @@ def redis() -> Iterator[RedisServer]:
     made.stop()
 
 
-@pytest.fixture(params=["one process", pytest.param("several", marks=pytest.mark.real_server)])
+@pytest.fixture(params=["one process", pytest.param("several", marks=pytest.mark.slow)])
 async def results(request: pytest.FixtureRequest) -> AsyncIterator[Results]:
     if request.param == "one process":
         yield LocalResults()

@@ -170,7 +170,7 @@ def update(statics: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[
     assert not site.complaints(), site.complaints()
 
 
-@pytest.mark.real_server
+@pytest.mark.slow
 async def test_a_stored_room_knows_its_creator_by_the_link(update: Update):
     url, (room, (teacher, student)) = update.url, update.kept
     assert await role(url, teacher) == ("host", True)
@@ -181,7 +181,7 @@ async def test_a_stored_room_knows_its_creator_by_the_link(update: Update):
     assert await role(url, teacher) == ("host", True)
 
 
-@pytest.mark.real_server
+@pytest.mark.slow
 async def test_a_stored_room_that_was_handed_over_knows_its_first_host(update: Update):
     url, (room, (teacher, student, friend)) = update.url, update.handed_over
     assert await role(url, student) == ("host", False)

@@ -47,7 +47,7 @@ async def test_time_is_up_once_and_a_seat_comes_back_to_its_card(two_workers: li
         assert heard.count("person") == len(players), "not before the reveal"
 
 
-@pytest.mark.parametrize("size", [8, pytest.param(300, marks=pytest.mark.soak)])
+@pytest.mark.parametrize("size", [8, pytest.param(300, marks=pytest.mark.long_soak)])
 async def test_every_vote_on_the_traitor_counts_at_both_workers(two_workers: list[Site], size: int):
     urls = [site.url for site in two_workers]
     room = await new_room(urls[0], "byzantine-generals/?n=7&m=0")

@@ -18,7 +18,7 @@ from tests.support.rooms.misbehaving_clients import LONG, NOD_S, SAFE, establish
 from tests.support.rooms.room_client import Person, address, answer_from, new_room, people
 from tests.support.serving import Site
 
-pytestmark = pytest.mark.real_server
+pytestmark = pytest.mark.slow
 
 NUMBER = 6  # of each kind
 GROWTH_KB = 12_288

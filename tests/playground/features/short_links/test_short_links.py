@@ -81,7 +81,7 @@ def test_deleting_creates_no_database(tmp_path: Path):
     assert not list(tmp_path.iterdir())
 
 
-@pytest.mark.real_server
+@pytest.mark.slow
 def test_creation_is_limited_for_each_address(statics: Path, tmp_path: Path):
     site = ForkedSite(statics, tmp_path / "site.log", PARLEY_PROXY="127.0.0.1")
     try:

@@ -104,7 +104,7 @@ def test_branches_always_return_to_the_same_bytes(walk: tuple[str, list[tuple[st
     wander(*walk)
 
 
-@pytest.mark.soak
+@pytest.mark.long_soak
 @pytest.mark.timeout(1_800)
 @given(walks())
 def test_the_same_for_longer(walk: tuple[str, list[tuple[str, Any]]]) -> None:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 from operator import is_
-from random import Random
 from typing import Any
 
 import pytest
@@ -13,6 +12,7 @@ from protocols import catalogue, limits, parse
 from protocols.frontends.stage import final_report, rolling_run
 from tests.support.kernel.campaign import scenarios
 from tests.support.reference_client import Conversation, pump, whole, wire_account, wire_events
+from tests.support.seeds import seeded
 from tests.support.variants import sampled
 
 RAFT = "raft/?n=5&seed=1&live=1"
@@ -253,9 +253,9 @@ def test_a_change_before_a_tick_without_events_takes_effect() -> None:
 
 
 @pytest.mark.parametrize("slug", sampled(catalogue()))
-@pytest.mark.parametrize("count", [1, pytest.param(6, marks=pytest.mark.soak)])
+@pytest.mark.parametrize("count", [1, pytest.param(6, marks=pytest.mark.long_soak)])
 def test_random_play_gives_the_run_of_the_link(slug: str, count: int) -> None:
-    dice = Random(slug)
+    dice = seeded(slug)
     for scenario in scenarios(slug, count=count):
         changes = [str(one) for one in scenario.do]
         start = parse(scenario.doing(()).text + "&live=1")._replace(until=5)

@@ -3,7 +3,6 @@
 import json
 from collections import Counter
 from itertools import pairwise, product
-from random import Random
 
 import pytest
 
@@ -16,6 +15,7 @@ from protocols.story.readers import view_changes
 from tests.support.library.long_play import free_play
 from tests.support.random_scenarios import Occurring, edited, makers
 from tests.support.reference_client import Conversation, whole, wire_account, wire_events
+from tests.support.seeds import seeded
 from tests.support.variants import SAMPLE, sampled
 
 RING = free_play("token-ring")
@@ -131,7 +131,7 @@ def act(talk, here, near):
 
 
 def wander(slug, seed, steps):
-    dice = Random(f"{slug} {seed}")
+    dice = seeded(f"{slug} {seed}")
     scenario = free_play(slug)._replace(seed=seed, until=70)
     here = Occurring(scenario, run := Run(scenario).finish(), dice)
     kinds, talk = makers(type(scenario.protocol)), Conversation()
@@ -152,7 +152,7 @@ def test_jumps_reconnects_and_changes_lead_to_the_picture_of_a_straight_run(slug
     wander(slug, seed=1, steps=8)
 
 
-@pytest.mark.soak
+@pytest.mark.long_soak
 @pytest.mark.usefixtures("small_distances")
 @pytest.mark.parametrize("slug", protocols.catalogue())
 def test_the_same_after_many_more_steps(slug):
@@ -210,7 +210,7 @@ def test_random_links_show_at_a_random_playhead_what_a_whole_run_shows(scale):
     slugs = SAMPLE if scale == 1 else protocols.catalogue()
     # Few protocols have harms that end by themselves, as Bully's do.
     for seed, slug in (*product((1, 2), slugs), *product(range(3, 12), ["bully"])):
-        dice = Random(f"{slug} {seed} playhead")
+        dice = seeded(f"{slug} {seed} playhead")
         bugs = [f"&mutation={one['name']}" for one in protocols.describe(slug)["mutations"]]
         link = free_play(slug).text + (dice.choice(bugs) if bugs and seed == 2 else "")
         scenario = protocols.salvage(link)[0]._replace(seed=seed, until=60)

@@ -72,7 +72,7 @@ def test_the_page_always_ends_with_the_servers_run(steps: list[tuple[str, Any]])
     held_together(steps)
 
 
-@pytest.mark.soak
+@pytest.mark.long_soak
 @pytest.mark.timeout(1_800)
 @given(conversations())
 def test_the_same_for_longer(steps: list[tuple[str, Any]]) -> None:

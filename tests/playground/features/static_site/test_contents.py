@@ -90,7 +90,7 @@ def test_a_stage_has_the_runs_that_it_offers_with_the_servers_digests(
         assert ends[-1]["until"] >= 240 or ends[-1]["report"]["end"]["reason"] != "horizon"
 
 
-@pytest.mark.usefixtures("scale")  # the soak has the whole folder
+@pytest.mark.usefixtures("scale")  # the long soak has the whole folder
 def test_it_is_small_and_has_nothing_of_the_server_or_of_this_machine(files: dict[str, bytes]):
     assert sum(map(len, files.values())) < SIZE_MAX_BYTES
     assert ".nojekyll" in files
@@ -134,13 +134,14 @@ def test_a_protocol_that_cannot_be_published_gets_a_sentence(tmp_path, name, tex
 
 @pytest.mark.soak
 def test_the_same_files_give_the_same_bytes_in_any_place_and_environment(
-    files: dict[str, bytes], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    files: dict[str, bytes], tmp_path: Path, monkeypatch: pytest.MonkeyPatch, scale: int
 ):
     own = shutil.copytree(OWN_FILES, tmp_path / "own")
     monkeypatch.setenv("PARLEY_DEBUG", "1")
     monkeypatch.setenv("PARLEY_BASE_URL", "https://parley.example")
     monkeypatch.setenv("DATABASE_URL", "not a database")
-    done = run_publish(tmp_path / "site", *sorted(own.glob("*.md")), *own.glob("*.py"))
+    sources = (*sorted(own.glob("*.md")), *own.glob("*.py"))
+    done = run_publish(tmp_path / "site", *sources, whole=scale > 1)
     assert done.returncode == 0, done.stderr
     again = files_of(tmp_path / "site")
     assert [path for path in files | again if files.get(path) != again.get(path)] == []
@@ -152,11 +153,13 @@ def test_the_same_files_give_the_same_bytes_in_any_place_and_environment(
     [
         {"own/Week 1.md": ("\n", ", new\n"), f"{TOURS}/paxos.md": ("\n", ", new\n")},
         {"own/tally.py": ('"""', '"""New: '), "templates/stage.html": ("<div", "<div data-new")},
-        {"protocols/library/bully/__init__.py": ('"""', '"""New: ')},
+        {"protocols/library/two_generals/__init__.py": ('"""', '"""New: ')},
     ],
     ids=["tours", "own protocol and template", "library"],
 )
-def test_an_updated_folder_equals_a_new_one(published: Path, tmp_path: Path, changes: dict):
+def test_an_updated_folder_equals_a_new_one(
+    published: Path, tmp_path: Path, changes: dict, scale: int
+):
     root = copy_of_parley(tmp_path)
     shutil.copytree(OWN_FILES, root / "own")
     shutil.copytree(published, root / "updated")
@@ -165,7 +168,7 @@ def test_an_updated_folder_equals_a_new_one(published: Path, tmp_path: Path, cha
         assert old in text
         (root / path).write_text(text.replace(old, new, 1), "utf-8")
     for folder in ("updated", "new"):  # without the second lesson
-        done = run_publish(folder, "own/Week 1.md", "own/tally.py", cwd=root)
+        done = run_publish(folder, "own/Week 1.md", "own/tally.py", cwd=root, whole=scale > 1)
         assert done.returncode == 0, done.stderr
     updated, new = files_of(root / "updated"), files_of(root / "new")
     assert [path for path in updated | new if updated.get(path) != new.get(path)] == []

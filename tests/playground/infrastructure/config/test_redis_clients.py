@@ -16,7 +16,7 @@ from scripts import local_servers
 from tests.support.labworkers import LabWorker
 from tests.support.serving import ROOT, environment
 
-pytestmark = pytest.mark.real_server
+pytestmark = pytest.mark.slow
 
 PASSWORD, ESCAPED = "a/b;c@d", "a%2Fb;c@d"
 CLIENTS = ("results", "wake-ups", "limits", "Celery")

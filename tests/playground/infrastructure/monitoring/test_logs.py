@@ -49,7 +49,7 @@ def figures(site: Site) -> dict[str, float]:
     return {":".join([one.name, *one.labels.values()]): one.value for one in samples}
 
 
-@pytest.mark.real_server
+@pytest.mark.slow
 async def test_a_class_appears_in_the_log_and_the_metrics(told: Site) -> None:
     room = await new_room(told.url, SCENARIO)
     host = Person([told.url], room["code"], secret=room["host"])

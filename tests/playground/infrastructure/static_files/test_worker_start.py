@@ -9,7 +9,7 @@ import pytest
 
 from tests.support.serving import ROOT, START_S, environment
 
-pytestmark = pytest.mark.real_server
+pytestmark = pytest.mark.slow
 
 
 def refusal(statics: Path, folder: Path) -> str:

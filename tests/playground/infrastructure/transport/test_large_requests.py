@@ -14,7 +14,7 @@ from playground.infrastructure.transport.socket_limits import polling_body_max_b
 from protocols.teaching.lessons.limits import FILE_MAX_BYTES
 from tests.support.serving import ROOT, Site
 
-pytestmark = pytest.mark.real_server
+pytestmark = pytest.mark.slow
 LIMIT_BYTES = 131_072
 MEGABYTE = 1_000_000
 both_ways = pytest.mark.parametrize("in_chunks", [False, True], ids=["length", "chunks"])

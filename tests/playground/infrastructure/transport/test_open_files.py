@@ -37,11 +37,11 @@ def load_page(site: Site, path: str, kept: ExitStack) -> None:
     [
         ("-Sn 32", 12, False),
         ("-n 64", 12, True),
-        pytest.param("-Sn 1024", 300, False, marks=pytest.mark.soak),
-        pytest.param("-n 1024", 300, True, marks=pytest.mark.soak),
+        pytest.param("-Sn 1024", 300, False, marks=pytest.mark.long_soak),
+        pytest.param("-n 1024", 300, True, marks=pytest.mark.long_soak),
     ],
 )
-@pytest.mark.real_server
+@pytest.mark.slow
 async def test_every_student_gets_in(
     ulimit: str, students: int, warned: bool, statics: Path, tmp_path: Path
 ):
@@ -63,7 +63,7 @@ async def test_every_student_gets_in(
         assert not site.complaints()
 
 
-@pytest.mark.real_server
+@pytest.mark.slow
 async def test_a_class_fits_into_the_select_of_windows_and_more_are_refused(
     statics: Path, tmp_path: Path
 ):

@@ -115,7 +115,7 @@ async def test_while_redis_answers_a_ping(monkeypatch: pytest.MonkeyPatch, turns
     assert await ended(task)
 
 
-@pytest.mark.real_server
+@pytest.mark.slow
 async def test_while_redis_takes_a_hint():
     """A real one, for it is its client that would forget."""
     server = RedisServer()

@@ -5,7 +5,6 @@ import json
 import subprocess
 from bisect import bisect_right
 from contextlib import suppress
-from random import Random
 
 import pytest
 
@@ -16,6 +15,7 @@ from protocols import Refused, Run
 from protocols.run import short_version_at
 from tests.support.library.long_play import after_each_press, free_play
 from tests.support.rooms.late_loss import LATE_LOSS, LATE_LOSS_TICKS
+from tests.support.seeds import seeded
 from tests.support.stage_in_node import SCRIPTS
 
 UNLIKE = ["raft", "pbft", "streamlet", "swim", "kafka"]
@@ -79,7 +79,7 @@ def screens(slug, **given):
 
 def compare_screens(slug, seed):
     """How many events were skipped, and how many faults took effect."""
-    rng = Random(f"{slug} {seed}")
+    rng = seeded(f"{slug} {seed}")
     scenario = lecture(slug, rng)
     run = Run(scenario).finish()
     ticks = (scenario.until - back for back in (rng.randint(8, 30), 0))
@@ -103,7 +103,7 @@ def test_the_screen_is_that_of_a_phone_with_all_events(name):
     assert all(compare_screens(name, 1))
 
 
-@pytest.mark.soak
+@pytest.mark.long_soak
 @pytest.mark.parametrize("seed", [2, 3])
 @pytest.mark.parametrize("name", protocols.catalogue())
 def test_the_screen_is_the_same_in_every_protocol(name, seed):

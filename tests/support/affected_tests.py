@@ -1,4 +1,4 @@
-"""Chooses the test files of `./dev check`: a core, and those that belong to the changed files.
+"""Finds the test files that belong to changed files, for `./dev check` and `./dev soak`.
 
 It reads files and imports none, because importing all tests takes longer than running the core.
 All names are relative to the repository, with forward slashes.
@@ -7,7 +7,8 @@ The core is CORE_FOLDERS and the tests with the marker `core`, among them every 
 scenarios, the released runs and one real server. A file counts as changed if it is new, or differs
 from the last commit or from the upstream branch. Without git, only the core runs.
 
-A change adds these short tests:
+A change affects the tests below. `./dev check` adds the short ones to the core, and the soak
+begins with all of them.
 
 - A protocol's package, or its file in tests/protocol_facts/: those of that protocol, its goldens,
   and those of the shared files in tests/library/ that name it.
@@ -19,8 +20,8 @@ A change adds these short tests:
 - A script, a style sheet or a JSON file: those in tests/js/, which `./dev` starts.
 - Any file: those that TABLE lists for it.
 
-The sweeps in these files run for SWEEP_SAMPLE. After a change of protocols, they and the sweeps of
-the core run for the first SWEPT_PROTOCOLS_MAX of those protocols.
+In `./dev check`, the sweeps in these files run for the SAMPLE of variants.py. After a change of
+protocols, they and the sweeps of the core run for the first SWEPT_PROTOCOLS_MAX of those protocols.
 """
 
 import re
@@ -44,8 +45,9 @@ TABLE = "tests/support/tests_by_source.toml"
 SOURCES_BY_TEST: Mapping[str, list[str]] = tomllib.loads(
     (Path(__file__).parents[2] / TABLE).read_text("utf-8")
 )
-SWEEP_SAMPLE = frozenset({"raft", "two-phase-commit", "byzantine-generals"})
-"""the protocols for which sweeps run after a change that is not a protocol's"""
+BROWSER, JOURNEYS = "tests/browser/", "tests/browser/journeys/"
+JOURNEY_FILES_MAX = 2
+"""in `./dev check`; a wider change needs `./dev check --all`"""
 SWEPT_PROTOCOLS_MAX = 3
 """of the changed ones, because shared code can affect the whole library"""
 IMPORT = re.compile(r"^ *from ([\w.]+) import (\([^)]*\)|.*)|^ *import ([\w.]+)", re.MULTILINE)
@@ -56,24 +58,28 @@ Texts = Mapping[str, str]
 
 @dataclass(frozen=True)
 class Choice:
-    """The test files to import, by which of their tests run."""
+    """The test files, by which of their tests `./dev check` runs."""
 
     core_files: frozenset[str]
     """all their short tests"""
     marked_files: frozenset[str]
     """their tests with the marker `core`"""
     whole_files: frozenset[str]
-    """all their short tests, and their sweeps for SWEEP_SAMPLE"""
+    """all their short tests, and their sweeps for the sample"""
     protocol_files: frozenset[str]
     """their short tests, except those whose parameter `slug` is not among `protocols`"""
     named_tests: tuple[str, ...]
     """FILE::START for the tests whose names begin so, also slow ones"""
     protocols: frozenset[str]
+    journey_files: tuple[str, ...]
+    """all their tests, where Chromium is installed"""
 
     @property
-    def files(self) -> frozenset[str]:
+    def files(self) -> set[str]:
+        """Those that `./dev check` imports."""
         named = {test.partition("::")[0] for test in self.named_tests}
-        return self.core_files | self.marked_files | self.whole_files | self.protocol_files | named
+        files = self.core_files | self.marked_files | self.whole_files | self.protocol_files | named
+        return {name for name in files if not name.startswith(BROWSER)}.union(self.journey_files)
 
     @property
     def swept_protocols(self) -> list[str]:
@@ -82,13 +88,12 @@ class Choice:
 
 
 def read_texts(root: Path) -> dict[str, str]:
-    """Read the Python files that `choose` needs. Browser tests are never part of this check."""
+    """Read the Python files that `choose` needs."""
     texts = {}
     for folder in ("tests", *PROTOCOL_CODE):
         for path in (root / folder).rglob("*.py"):
-            name = path.relative_to(root).as_posix()
-            if path.is_file() and not name.startswith("tests/browser/"):
-                texts[name] = path.read_text("utf-8", errors="replace")
+            if path.is_file():
+                texts[path.relative_to(root).as_posix()] = path.read_text("utf-8", errors="replace")
     return texts
 
 
@@ -109,6 +114,10 @@ def choose(changed: Iterable[str], texts: Texts) -> Choice:
         else:
             whole_files |= listed
     named = [test for test in listed_tests(changed) if "::" in test]
+    # A script that needs a page has no other test, whereas Python has its short ones.
+    of_scripts = listed_tests([name for name in changed if name.startswith("static/")])
+    candidates = dict.fromkeys((*changed, *of_scripts))
+    journeys = [name for name in candidates if name.startswith(JOURNEYS) and name in tests]
     return Choice(
         core_files=frozenset(name for name in tests if name.startswith(CORE_FOLDERS)),
         marked_files=frozenset(name for name, text in tests.items() if CORE_MARKER.search(text)),
@@ -116,6 +125,7 @@ def choose(changed: Iterable[str], texts: Texts) -> Choice:
         protocol_files=frozenset(protocol_files),
         named_tests=tuple(test for test in named if test.partition("::")[0] in tests),
         protocols=frozenset(protocols),
+        journey_files=tuple(journeys[:JOURNEY_FILES_MAX]),
     )
 
 
