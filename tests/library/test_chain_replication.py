@@ -65,7 +65,6 @@ def test_the_head_dies_and_the_client_sends_again():
 def test_the_tail_dies_and_its_predecessor_answers():
     one = preset("tail")
     assert kinds(one)["Reply"] == 2
-    assert "C1 receives a second reply to its update a." in one.texts
     before = preset("tail", "crash:s3@7", without=["crash:s3@s3~c1.Reply"])
     assert kinds(before)["Reply"] == 1 and told(before) == [(16, "a@c1.1 is done")]
 

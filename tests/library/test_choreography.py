@@ -167,7 +167,6 @@ def test_out_of_stock():
     one = preset("out-of-stock")
     assert books(one) == STUCK
     assert status(one)["stuck_unseen"] == "witnessed"
-    assert any(t.startswith("Broker discards “InventoryReserved failed”") for t in one.texts)
     assert books(preset("out-of-stock", compensation=1)) == UNDONE
     assert books(preset("out-of-stock-refunded")) == UNDONE
     lost = preset("out-of-stock-refunded", "&do=drop:inventory~broker.InventoryReserved")

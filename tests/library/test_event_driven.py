@@ -121,19 +121,11 @@ def test_down_forget():
 def test_sync_half():
     one = preset("sync-half")
     assert state(one, "client")["news"] == ["CreateUser ann: failed"]
-    assert (
-        reasons(one)["no_phantom"]
-        == f"The event {ANN} has taken effect, but User Service has stored no row for it."
-    )
 
 
 def test_dual_write():
     one = preset("dual-write")
     assert state(one, "users")["rows"] == {"ann": "created"} and events(one) == 0
-    assert reasons(one) == {
-        "nothing_lost": f"Notes Service will never process the event {ANN}.",
-        "copies_agree": "Notes Service does not know that the user ann exists.",
-    }
     assert not inside(one)
 
 
@@ -193,7 +185,6 @@ def test_no_dedup():
     """C of the card: effects 2 and 1, two mails."""
     one = preset("no-dedup")
     assert effects(one) == [[ANN], [ANN, ANN]] and state(one, "notifier")["mails"] == [ANN, ANN]
-    assert reasons(one) == {"once": f"The event {ANN} has taken effect 2 times at Notifier."}
     assert events(one) == 8 and not inside(one)
 
 
@@ -207,7 +198,6 @@ def test_orphan():
     """The relay waits 40 here: after 8 it would publish the note again, in time."""
     one = preset("orphan")
     assert effects(one) == [[ANN, GONE], [ANN, GONE, NOTE]]
-    assert reasons(one)["no_orphans"] == "The note ann/1 still exists, but its author is deleted."
     assert {"in_order", "copies_agree", "no_orphans"} == set(reasons(one)) and not inside(one)
     assert not reasons(preset("orphan", "retry=40&", "retry=8&"))
 

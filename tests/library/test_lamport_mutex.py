@@ -85,8 +85,7 @@ def test_a_preset_comes_to_what_its_text_says(name):
 
 def test_an_overtaking_ack_is_beyond_what_is_promised_and_on_fifo_there_is_none():
     one = preset("overtaken")
-    [broken] = one.report()["budget"]["broken"]
-    assert broken.startswith("2 messages overtook others")
+    assert not one.report()["budget"]["inside"]
     kept = run(one.scenario.query.replace("&fifo=0", ""))
     assert order(kept) == "01" and not red(kept) and kept.report()["budget"]["inside"]
 

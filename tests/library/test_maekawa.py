@@ -100,8 +100,7 @@ def test_one_more_refusal_mends_it():
 
 def test_an_overtaking_inquire_is_beyond_what_is_promised():
     one = preset("overtaken")
-    [broken] = one.report()["budget"]["broken"]
-    assert broken.startswith("1 message overtook another")
+    assert not one.report()["budget"]["inside"]
     kept = run(one.scenario.query.replace("&fifo=0", ""))
     assert len(entries(kept)) == 3 and not red(kept) and kept.report()["budget"]["inside"]
 

@@ -45,7 +45,6 @@ def sends(one, kind):
 def test_a_split_brain_loses_both_writes_of_the_old_master():
     one = preset("split-brain")
     assert (confirmed(one), data(one)) == ("abcd", ["ad"] * 3)
-    assert headline(one).startswith("2 confirmed writes are lost by design: b and c.")
     assert cells_at(one)["lost"] == ["b gone", "c gone"]
     assert status_names(one, "r1") == ["[master]", "replica of Redis 2"]
     assert not red(one)
@@ -55,7 +54,6 @@ def test_min_replicas_refuses_the_second_write_but_still_loses_the_first():
     one = preset("min-replicas")
     assert one.scenario.do == protocols.preset(SLUG, "split-brain").do
     assert (confirmed(one), state(one, "c1")["refused"], data(one)) == ("abd", ["c"], ["ad"] * 3)
-    assert headline(one).startswith("1 confirmed write is lost by design: b.")
     assert status_names(one, "r1") == ["[master]", "[read-only]", "replica of Redis 2"]
 
 

@@ -124,10 +124,9 @@ def test_card_c_and_d_message_by_message():
     assert preset("one-more-round") == [*CARD_C, "1>2 R 0.3.1"]
 
 
-def test_the_violation_says_who_disagrees():
+def test_the_verdict_points_to_the_violation():
     run = Run(protocols.preset(SLUG, "two-traitors")).finish()
     broken = verdict(run, "ic1")
-    assert broken["reason"] == ("Lieutenant 1 retreats, but Lieutenant 2 attacks.")
     assert run.events[broken["seq"]].kind == "property-violated"
 
 

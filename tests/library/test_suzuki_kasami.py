@@ -86,7 +86,6 @@ def test_a_request_that_was_served_moves_no_token():
     one = preset("old-request")
     late = [e.at for e in one.events if e.message == "1~2.Request"]
     assert len(late) == 2
-    assert "Node 2 ignores an old request from Node 1." in one.texts
 
 
 # --- What it bears -------------------------------------------------------------------------

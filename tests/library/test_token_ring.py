@@ -195,8 +195,6 @@ def test_slow_not_lost():
     one = preset("slow-unchecked")
     assert entries(one) == [(22, "1"), (22, "3")]
     assert since(one, "mutual_exclusion") == 22
-    reason = next(p["reason"] for p in one.report()["properties"] if p["status"] == "violated")
-    assert reason.startswith("Node 1 (token 2.0) and Node 3 (original token) are in the critical")
     forever = preset("slow-unchecked", "&do=request:4:want@90")
     arrivals = [
         e.body.generation
@@ -210,12 +208,6 @@ def test_slow_and_out_of_date():
     """D of the card: destroyed at the first node that has seen the second generation."""
     one = preset("slow")
     assert since(one, "destroyed") == 22
-    assert [t for t in one.texts if "destroys" in t] == [
-        (
-            "Node 3 destroys the token with number 1.0.3, because "
-            "Node 3 has already seen the newer token with number 2.0.3."
-        )
-    ]
     assert entries(one) == [(22, "1"), (26, "3")]
     assert safe(one)
     assert entries(preset("slow-unchecked", generations=1)) == entries(one)

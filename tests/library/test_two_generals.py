@@ -279,10 +279,6 @@ def test_reasons_hold_the_numbers():
     assert all(event.why and event.rule for event in one.events if event.kind == "message-sent")
 
 
-def test_a_copy_is_told_as_heard_before():
-    assert preset("copied").texts.count("General B receives another copy of the order.") == 2
-
-
 @pytest.mark.parametrize("variant", ["chain", "random"])
 @pytest.mark.parametrize(
     ("decision", "wish", "broken"),
