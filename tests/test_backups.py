@@ -102,6 +102,7 @@ def operator(request: pytest.FixtureRequest, server: PostgresServer, tmp_path: P
     return made
 
 
+@pytest.mark.soak
 def test_a_backup_is_restored_also_after_an_update_has_added_a_table(operator: Operator):
     later_table = "CREATE TABLE playground_later (room text REFERENCES playground_room)"
     operator.sql(later_table)
@@ -110,6 +111,7 @@ def test_a_backup_is_restored_also_after_an_update_has_added_a_table(operator: O
     operator.sql(later_table)  # the update can be made again
 
 
+@pytest.mark.soak
 def test_a_cut_or_wrong_file_is_refused(operator: Operator):
     whole = operator.backup.read_bytes()
     ends = [*range(0, len(whole) - 200, len(whole) // 7), len(whole) - 200]
@@ -140,6 +142,7 @@ def test_a_new_backup_replaces_the_earlier_one(operator: Operator):
     assert operator.links() == ["first", "second"]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("operator", ["DATABASE_URL"], indirect=True)
 def test_a_dump_with_an_error_or_without_rows_is_refused(operator: Operator):
     operator.backup.write_bytes(operator.backup.read_bytes().replace(b"first\n", b"same\nsame\n"))

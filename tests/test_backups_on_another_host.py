@@ -72,11 +72,13 @@ def test_a_wrong_password_is_refused_and_not_printed(alice: Account, tmp_path: P
     assert "Sec" not in done.stderr and "4712" not in done.stderr
 
 
+@pytest.mark.soak
 def test_the_password_may_be_in_the_variable_of_libpq(alice: Account, tmp_path: Path):
     url = f"postgres://{alice.role}@/{alice.name}?host={alice.socket}"
     succeed("backup", url, "file", folder=tmp_path, PGPASSWORD=PASSWORD)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("options", [[], ["--inserts"], ["--use-set-session-authorization"]])
 def test_owners_and_privileges_are_skipped_and_rows_like_them_are_kept(
     server: PasswordServer, alice: Account, bob: Account, tmp_path: Path, options: list[str]
@@ -110,6 +112,7 @@ def test_owners_and_privileges_are_skipped_and_rows_like_them_are_kept(
     assert set(bob.sql(LINKS)) == set(alice.sql(LINKS))
 
 
+@pytest.mark.soak
 def test_settings_that_only_the_first_server_has_are_skipped(alice, bob, tmp_path: Path):
     file = tmp_path / "file"
     dump(alice, file)
@@ -121,6 +124,7 @@ def test_settings_that_only_the_first_server_has_are_skipped(alice, bob, tmp_pat
     assert bob.sql(LINKS) == [("first",)]
 
 
+@pytest.mark.soak
 def test_an_administrator_restores_the_tables_for_parleys_role(server, alice, bob, tmp_path: Path):
     succeed("backup", alice.url, "file", folder=tmp_path)
     server.administrator().sql(f"ALTER DATABASE {alice.name} OWNER TO postgres")
@@ -129,6 +133,7 @@ def test_an_administrator_restores_the_tables_for_parleys_role(server, alice, bo
         assert (account.sql(LINKS), account.sql(OWNERS)) == ([("first",)], [(account.role,)])
 
 
+@pytest.mark.soak
 def test_the_role_in_the_options_reads_and_owns_the_tables(server, alice, bob, tmp_path: Path):
     login = server.account("login")
     server.administrator().sql(
@@ -140,6 +145,7 @@ def test_the_role_in_the_options_reads_and_owns_the_tables(server, alice, bob, t
     assert (bob.sql(LINKS), bob.sql(OWNERS)) == ([("first",)], [(bob.role,)])
 
 
+@pytest.mark.soak
 def test_tables_are_restored_only_where_parley_finds_them(alice, bob, tmp_path: Path):
     in_school = f"{bob.url}&options=-c%20search_path%3Dschool"
     bob.sql(f"CREATE SCHEMA school; SET search_path = school; {TABLES}")

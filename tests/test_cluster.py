@@ -102,6 +102,7 @@ async def test_a_room_outlives_its_workers_and_nothing_outlives_the_cluster(clus
     assert not any(alive(everything))  # a zombie has no command line
 
 
+@pytest.mark.soak
 def test_a_killed_nginx_is_replaced_and_ctrl_c_ends_all(cluster: Cluster):
     def masters() -> list[str]:
         return cluster.told(r"nginx +\| process (\d+)")

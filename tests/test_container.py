@@ -71,12 +71,14 @@ def test_one_container_needs_no_setting(statics: Path, tmp_path: Path):
     )
 
 
+@pytest.mark.soak
 def test_the_health_check_uses_no_proxy(statics: Path, tmp_path: Path):
     url, proxy = f"sqlite:///{tmp_path}/rooms", f"http://127.0.0.1:{free_port()}"
     with container(statics, DATABASE_URL=url, http_proxy=proxy, no_proxy="127.0.0.0/8") as one:
         local_servers.wait_for(one.healthy, "the container", START_S)
 
 
+@pytest.mark.soak
 def test_containers_that_start_together_share_the_tables(statics: Path):
     with ExitStack() as stack:
         postgres = PostgresServer()

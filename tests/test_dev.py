@@ -94,7 +94,7 @@ def test_a_test_without_its_program_fails_and_the_last_line_names_it(bare: Path)
     assert done.stdout.splitlines()[-1].startswith("Not installed: redis-server.")
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_clone_with_autocrlf_has_the_committed_line_ends(tmp_path: Path):
     run(program("git"), "clone", "--quiet", "-c", "core.autocrlf=true", ROOT, ".", cwd=tmp_path)
     files = [line.split() for line in run("git", "ls-files", "--eol", cwd=tmp_path).splitlines()]

@@ -57,7 +57,7 @@ def test_the_command_runs(installed: InstalledParley):
     assert "To run it again: parley run 'two-generals/?" in drawn
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_the_command_exports_web_pages_and_writes_nothing_else(installed, tmp_path):
     # In the shared home, the server of other tests creates files while it runs.
     installed = InstalledParley(installed.folder, tmp_path)
@@ -147,7 +147,6 @@ def test_the_command_backs_up_the_database(server: str, installed: InstalledParl
 
 
 @pytest.mark.soak
-@pytest.mark.slow
 def test_a_git_installation_serves_the_stage_the_editor_and_a_tour(statics: Path, tmp_path: Path):
     run(program("git"), "clone", "--quiet", ROOT, "clone", cwd=tmp_path)
     source = f"git+file://{tmp_path}/clone"

@@ -274,7 +274,7 @@ def collected(*arguments: str, **environment: str) -> str:
     return subprocess.check_output(command, cwd=ROOT, env=os.environ | environment, text=True)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_the_core_has_the_scenarios_of_every_protocol_and_a_real_server(tmp_path: Path):
     tests = collected("--suite=core", PATH=str(tmp_path))  # without git
     for slug in protocols.catalogue():
@@ -285,7 +285,7 @@ def test_the_core_has_the_scenarios_of_every_protocol_and_a_real_server(tmp_path
     assert "tests/library/test_raft.py" not in tests
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("line", "has_slow_tests"),
     [
@@ -301,7 +301,7 @@ def test_a_folder_gives_only_its_short_tests(line: str, has_slow_tests: bool):
     assert ("Add --slow" in output) != has_slow_tests
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_the_folder_of_the_browser_gives_its_tests_although_none_is_short():
     tests = collected("tests/browser", "--ignore-glob=*/test_[!o]*.py")
     assert "journeys/test_outage.py::" in tests

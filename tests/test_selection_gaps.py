@@ -70,7 +70,7 @@ def test_every_source_folder_has_tests_that_its_change_selects():
     assert folders_without_tests(filter(is_test_file, read_texts(ROOT))) == [], ADVICE
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.timeout(600)  # it imports all tests
 def test_no_folder_relies_on_files_without_a_short_test():
     command = [sys.executable, "-m", "pytest", "--collect-only", "-q"]

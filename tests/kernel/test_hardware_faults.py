@@ -129,7 +129,7 @@ def test_a_wrong_fault_is_refused(link, said):
         parse(link)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("kind", [Run, RollingRun])
 def test_a_branch_equals_a_fresh_run(kind, monkeypatch):
     monkeypatch.setattr("protocols.run.SNAPSHOT_EVERY", 1)

@@ -164,7 +164,7 @@ def test_replays_confirm_the_accounts_of_random_runs(slug, scale):
         check(run)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("part", [0, *in_long_soak(*range(1, PARTS))])
 def test_causes_waits_and_folds_are_true_after_repairs_and_among_many_faults(part, scale):
     checked = Counter()
@@ -180,6 +180,7 @@ def test_causes_waits_and_folds_are_true_after_repairs_and_among_many_faults(par
         assert checked[kind] >= 2, checked
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("slug", "seed"),
     [("nakamoto", 19), ("multi-paxos", 25), ("ben-or", 40), ("casper-ffg", 6), ("sentinel", 100)],
@@ -188,10 +189,7 @@ def test_situations_with_long_names_fit(slug, seed):
     check(disturbed(slug, seed).run)
 
 
-@pytest.mark.parametrize(
-    "slug",
-    [pytest.param(one, marks=() if one == "raft" else pytest.mark.long_soak) for one in SLUGS],
-)
+@pytest.mark.parametrize("slug", sampled(SLUGS, ["raft"]))
 def test_three_faults_in_ten_minutes_stay_within_the_limit(slug):
     player = Player(slug)
     nodes, faults = list(player.scenario.protocol.places), player.scenario.protocol.faults

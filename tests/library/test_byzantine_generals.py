@@ -293,7 +293,7 @@ def test_the_budget_is_lemma_1s(n, m):
     assert (tolerated == m) == (n > 3 * m or m == 0)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("n", "m", "count"), [(5, 2, 300), (6, 2, 150), (7, 2, 60), (6, 1, 150), (6, 3, 60)]
 )

@@ -14,7 +14,6 @@ def last_situation(settings: str, changes: list[str]) -> dict:
 
 
 @pytest.mark.soak
-@pytest.mark.slow
 @pytest.mark.usefixtures("only_situations")
 @pytest.mark.parametrize("order", ["attack", "retreat"])
 @pytest.mark.parametrize(("n", "count"), [(4, 2), (5, 2), (5, 3), (6, 3)])

@@ -10,6 +10,7 @@ from tests.support.library.player import Player
 from tests.support.library.progress import progress_of
 from tests.support.library.reading import inside, sends, state
 from tests.support.seeds import seeded
+from tests.support.variants import sampled
 
 SLUGS = ("hotstuff", "pbft", "tendermint")
 LOG = {"hotstuff": "executed", "pbft": "executed", "tendermint": "commits"}
@@ -103,7 +104,7 @@ def check_traitor_with_restarts(slug, strategy, seed):
     assert "loss" in network or progress_of(slug).has_served(run, 130), run.scenario.text
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize(("slug", "strategy"), STRATEGIES)
 def test_a_traitor_and_restarts_break_nothing(slug, strategy):
     check_traitor_with_restarts(slug, strategy, 0)
@@ -117,7 +118,7 @@ def test_the_same_in_many_runs(slug, strategy):
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize(("slug", "strategy"), STRATEGIES)
+@pytest.mark.parametrize(("slug", "strategy"), sampled(STRATEGIES))
 def test_two_traitors_among_seven_and_restarts_are_safe(slug, strategy):
     seven = {"hotstuff": "n=7", "pbft": "f=2", "tendermint": "n=7"}[slug]
     for seed in range(2):

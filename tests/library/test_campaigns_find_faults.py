@@ -55,6 +55,7 @@ def test_a_campaign_finds_it(slug, change, campaign, seed, kinds):
     assert found.kind in kinds
 
 
+@pytest.mark.soak
 def test_the_widened_search_finds_an_old_leader_that_misleads_its_follower():
     start = protocols.parse("multi-paxos/?n=5&t=8")
     with applied(KEEPS_LEADING):

@@ -199,7 +199,7 @@ def outcome_of_attack(seed):
     return "double votes" if "double" in set().union(*guilty.values()) else "only surround votes"
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.usefixtures("only_situations")
 @pytest.mark.parametrize(
     ("seeds", "conflicts"),

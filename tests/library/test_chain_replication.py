@@ -77,7 +77,7 @@ def test_the_last_server_has_everything():
     assert [r for _, r in told(other)] == [r for _, r in told(one)]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("n", [3, 4, 6])
 def test_any_of_them_may_die_at_any_tick_and_nothing_is_lost(n):
     """One update after the other, and one server less: all inside the budget, all answered."""

@@ -54,7 +54,6 @@ def test_the_search_solves_a_task(slug, one):
     assert is_possible(slug, one), "give it more faults, or ask whether it is possible"
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(("slug", "one"), QUESTIONS)
 def test_the_search_answers_a_question(slug, one, golden):
     answer = "possible\n" if is_possible(slug, one) else "impossible\n"

@@ -142,7 +142,7 @@ def test_the_next_snapshot_records_the_accounts_as_they_are_then():
     assert shown(player.wait(10).run) == ([90, 90, 100], {"0→2": [20]})
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_snapshots_that_overlap_add_up_while_the_banks_pay():
     for seed in range(15):
         rng = seeded(seed)

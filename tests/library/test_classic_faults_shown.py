@@ -21,7 +21,7 @@ def marks(player: Player, *, folded: bool = False) -> list[tuple[str, str]]:
     ]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_regenerating_a_lost_token_creates_one_token():
     for node in range(5):
         player = Player("token-ring").wait(20).do(f"request:{node}:want").wait(10)

@@ -208,7 +208,7 @@ def test_cancelled_while_it_waits_on_the_counter():
     assert "TimerCanceled pickup" in history(one)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("net", ["1", "1-4"])
 @pytest.mark.parametrize("tick", range(42))
 def test_cancelled_at_any_tick_the_history_decides(tick, net):
@@ -269,7 +269,6 @@ STORIES = ("", "comes=0", "do=request:inventory:refuse@0", "do=request:customer:
 
 
 @pytest.mark.soak
-@pytest.mark.slow
 @pytest.mark.parametrize("story", STORIES)
 @pytest.mark.parametrize("away", [1, 4, 33])
 def test_the_worker_may_be_killed_at_any_tick(story, away):
@@ -290,7 +289,6 @@ def test_the_worker_may_be_killed_at_any_tick(story, away):
 
 
 @pytest.mark.soak
-@pytest.mark.slow
 @pytest.mark.parametrize("node", ["server", "payment", "barista", "inventory", "notifier"])
 @pytest.mark.parametrize("story", STORIES[:3])
 def test_anybody_else_may_be_killed_at_any_tick(story, node):
@@ -302,6 +300,7 @@ def test_anybody_else_may_be_killed_at_any_tick(story, node):
         assert one.report()["budget"]["inside"]
 
 
+@pytest.mark.soak
 def test_random_mishaps_end_well(scale):
     """Once everybody is back and the network whole, the order is settled."""
     for number in range(60 * scale):

@@ -320,7 +320,7 @@ def survives(query, crash):
     assert extra in (0, 3), crash
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("story", STORIES)
 @pytest.mark.parametrize("away", [1, 4, 33])
 def test_the_worker_may_be_killed_at_any_tick(story, away):
@@ -335,7 +335,6 @@ def test_the_worker_may_be_killed_after_any_of_its_words(story):
 
 
 @pytest.mark.soak
-@pytest.mark.slow
 @pytest.mark.parametrize("node", ["server", "payment", "inventory", "shipping", "notification"])
 @pytest.mark.parametrize("story", STORIES[:4])
 def test_anybody_else_may_be_killed_at_any_tick(story, node):
@@ -348,7 +347,7 @@ def test_anybody_else_may_be_killed_at_any_tick(story, node):
         assert one.report()["budget"]["inside"]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("story", STORIES[:4])
 def test_any_message_may_be_lost_or_doubled_or_late(story):
     plain = run(story)
@@ -360,6 +359,7 @@ def test_any_message_may_be_lost_or_doubled_or_late(story):
             assert one.report()["budget"]["inside"]
 
 
+@pytest.mark.soak
 def test_random_mishaps_end_well(scale):
     """Once everybody is back and the network whole, the order ends well.
 

@@ -73,7 +73,7 @@ def shown(link):
     return [run.beside(number) for number in range(len(run.events))]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @each_protocol
 def test_cached_views_are_those_that_are_computed_anew(slug, monkeypatch):
     links = [attack(slug, seed, faulty=2) for seed in range(3)]

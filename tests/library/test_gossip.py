@@ -86,7 +86,6 @@ def test_the_best_schedule_needs_2n_minus_4_calls(n):
 
 
 @pytest.mark.soak
-@pytest.mark.slow
 @pytest.mark.parametrize("n", range(4, 21))
 def test_whichever_call_is_lost_somebody_stays_ignorant(n):
     calls = [event.message for event in sends(run(f"n={n}"), "Call")]
@@ -143,7 +142,7 @@ def calls_by_lot(state):
     return (pairs + moving) / (pairs - stay)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize(("n", "seeds"), [(4, 200), (5, 100)])
 def test_lots_take_as_many_calls_as_chance_has_it(n, seeds):
     mean = calls_by_lot(tuple(sorted(1 << i for i in range(n))))

@@ -64,7 +64,7 @@ def test_rounds_until_everybody_knows(mode, n):
     assert agrees(mode, n, 150)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("mode", ["push", "push-pull"])
 @pytest.mark.parametrize("loss", ["0.2", "0.5"])
 def test_loss_only_slows_it_down(mode, loss):

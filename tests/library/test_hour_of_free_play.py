@@ -6,6 +6,7 @@ import protocols
 from protocols import Run, limits, parse
 from protocols.frontends.stage import LIVE_EVENTS_MAX
 from tests.support.library.hour_of_play import HOUR_TICKS, HourOfPlay
+from tests.support.variants import sampled
 
 
 def end_of(link):
@@ -14,7 +15,7 @@ def end_of(link):
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("slug", protocols.catalogue())
+@pytest.mark.parametrize("slug", sampled(protocols.catalogue()))
 def test_free_play_and_its_views_last_an_hour(slug):
     hour = HourOfPlay(slug)
     assert hour.report["end"]["reason"] in ("horizon", "quiescence")
@@ -36,7 +37,7 @@ def test_a_live_run_still_ends():
     assert end["reason"] == "limit:events_max" and len(events) < LIVE_EVENTS_MAX
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_view_that_changes_with_each_event_lasts_as_long_as_its_run(monkeypatch):
     monkeypatch.setattr("protocols.story.readers.view_changes.view_work_max", 10_000)
     run = Run(parse(protocols.describe("token-ring")["free_play"]).extended(400)).finish()

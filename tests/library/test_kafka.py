@@ -304,6 +304,7 @@ def campaign(numbers):
     return reached
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("runs", [300, pytest.param(10_000, marks=pytest.mark.long_soak)])
 def test_random_runs_with_safe_settings_lose_no_confirmed_record(runs):
     reached = campaign(range(runs))

@@ -119,7 +119,7 @@ def test_a_leader_timeout_must_leave_time_for_a_heartbeat():
         protocols.parse("multi-paxos/?t=3")
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("slug", ["multi-paxos", "kafka", "sentinel"])
 def test_timeouts_and_retries_keep_safety_under_loss_and_crashes(slug):
     for seed in range(8):

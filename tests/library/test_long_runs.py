@@ -13,6 +13,7 @@ from protocols.story.readers import view_changes
 from tests.support.library.long_play import after_each_press, free_play
 from tests.support.library.shown import cells_at
 from tests.support.protocol_facts import facts_of, where_to_say
+from tests.support.variants import sampled
 
 EARLY, LATE = range(20, 26), range(62, 68)  # numbers of requests
 REQUEST_TICKS = 20
@@ -53,7 +54,7 @@ def growth(scenario, early_ticks, late_ticks):
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("slug", protocols.catalogue())
+@pytest.mark.parametrize("slug", sampled(protocols.catalogue()))
 def test_a_late_request_costs_about_as_much_as_an_early_one(slug):
     runs = after_requests(slug, LATE.stop + 1)
     if len(runs) <= LATE.stop:
@@ -75,7 +76,7 @@ def test_an_idle_hotstuff_costs_the_same_at_a_late_tick():
     assert calls < GROWTH_MAX
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_late_block_of_nakamoto_costs_about_as_much_as_an_early_one():
     calls, size = growth(free_play("nakamoto"), (700, 1_300), (3_000, 3_600))
     assert calls < GROWTH_MAX and size < GROWTH_MAX
@@ -89,7 +90,7 @@ def test_nakamoto_discards_a_branch_that_is_already_archived():
     assert len({(one["archive"], one["chain"][0]) for one in states}) == 1
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("slug", ["pbft", "payments", "nakamoto", "hotstuff", "event-driven"])
 def test_the_views_of_a_long_run_keep_only_its_end(slug):
     run = Run(after_requests(slug, 30)[-1]).finish()

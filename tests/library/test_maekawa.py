@@ -108,7 +108,7 @@ def test_an_overtaking_inquire_is_beyond_what_is_promised():
 # --- What it bears -------------------------------------------------------------------------
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("k", [2, 3, 4])
 @pytest.mark.parametrize("seed", range(3))
 def test_any_delay_and_still_one_at_a_time_and_everybody_gets_in(k, seed):

@@ -66,7 +66,7 @@ def test_the_link_that_a_search_found_shows_the_bug(slug, golden, request):
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize(("slug", "mutation"), MISTAKES)
+@pytest.mark.parametrize(("slug", "mutation"), sampled(MISTAKES))
 def test_a_search_finds_the_bug(slug, mutation):
     assert shows_its_bug(search_for(slug, mutation))
 

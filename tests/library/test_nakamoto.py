@@ -72,7 +72,7 @@ def test_runs_come_to_the_exact_one():
     assert abs(float(shown.mean) - said(0.3, 2)) < 3 * shown.deviation / 400**0.5
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_selfish_mining_pays_above_a_third_and_not_below():
     """Of sixty blocks the attacker has more, or less, than its share of the power."""
     for power, pays in ((0.2, False), (0.42, True)):

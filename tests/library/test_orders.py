@@ -232,7 +232,7 @@ def interleaved(query):
     return found
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_the_last_unit_in_all_six_interleavings():
     """Read-then-write sells both in 4 of the 6, the two in sequence apart; conditional in none.
 
@@ -347,7 +347,7 @@ def adds_up(one):
     return tuple(map(sum, zip(shelf(one), gone, strict=True))) == initial
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("story", STORIES)
 @pytest.mark.parametrize("node", ["gateway", "order", "user", "product"])
 def test_anybody_may_crash_at_any_tick(story, node):
@@ -357,7 +357,7 @@ def test_anybody_may_crash_at_any_tick(story, node):
         )
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("story", STORIES)
 def test_any_message_may_be_lost_or_doubled_or_late(story):
     for name in [e.message for e in run(story).events if e.kind == "message-sent"]:
@@ -376,6 +376,7 @@ def ill_luck(number):
     )
 
 
+@pytest.mark.soak
 def test_random_bad_luck_leaves_a_shelf_that_adds_up(scale):
     """Random drops, delays, copies, cuts and crashes; then everybody is back: it adds up."""
     numbers = range(150 * scale)

@@ -116,7 +116,7 @@ def test_the_running_nodes_are_counted_under_random_faults(slug):
     assert occurred
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("slug", "node"), sampled([("hotstuff", "5"), ("pbft", "3"), ("tendermint", "3")])
 )
@@ -135,7 +135,7 @@ def test_the_replicas_that_are_ahead_are_counted_under_random_faults(slug, node)
     assert occurred
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_kafka_counts_the_copies_under_random_faults():
     occurred = 0
     for seed in range(RANDOM_RUNS):
@@ -148,7 +148,7 @@ def test_kafka_counts_the_copies_under_random_faults():
     assert occurred
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_customer_who_was_never_told_has_received_no_call_under_random_faults():
     occurred = 0
     for seed in range(RANDOM_RUNS):

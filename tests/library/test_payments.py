@@ -371,7 +371,7 @@ def harmless(query):
     assert status(one)["ends"] == "holds", query
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("story", STORIES)
 @pytest.mark.parametrize("node", ["gateway", "p1", "p2"])
 def test_anybody_may_crash_at_any_tick(story, node):
@@ -395,6 +395,7 @@ def ill_luck(number):
     )
 
 
+@pytest.mark.soak
 def test_random_bad_luck_charges_once_at_most(scale):
     """Random drops, delays, copies, cuts and crashes; then everybody is back: still one charge."""
     numbers = range(200 * scale)

@@ -528,7 +528,6 @@ def check_random_runs(seeds):
 
 
 @pytest.mark.soak
-@pytest.mark.slow
 def test_random_runs_violate_no_safety_property():
     check_random_runs(range(300))
 

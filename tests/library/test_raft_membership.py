@@ -427,7 +427,7 @@ print(next(campaigns.findings(cases, Counter()))[1])
 """
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_campaign_finds_the_deadlock_of_a_leader_that_ignores_every_candidate():
     """In its own process, because the results of handlers are cached."""
     command = [sys.executable, "-c", IGNORES_EVERY_CANDIDATE]

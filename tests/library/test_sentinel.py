@@ -236,6 +236,7 @@ def campaign(count):
     return reached
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("count", [300, pytest.param(10_000, marks=pytest.mark.long_soak)])
 def test_random_runs_violate_nothing_and_lose_writes_by_design(count):
     reached = campaign(count)

@@ -115,7 +115,7 @@ def test_each_named_lie_that_does_harm_is_shown_with_what_was_true(slug):
             assert all(run.beside(seq)["instead"] for seq in lies if run.events[seq].body)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("first", range(RANDOM_PARTS))
 def test_random_harms_have_their_causes_and_sides(first, scale):
     harms = 0

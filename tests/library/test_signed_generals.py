@@ -342,7 +342,6 @@ def test_one_traitor_breaks_nothing_under_sm_1(n, traitor, order):
 
 
 @pytest.mark.soak
-@pytest.mark.slow
 @pytest.mark.parametrize("traitors", list(combinations("0123", 2)))
 def test_no_two_traitors_break_anything_under_sm_2(traitors):
     assert reds_among(4, 2, traitors) == set()
@@ -375,7 +374,7 @@ def test_one_traitor_more_than_m_splits_them(n, m, traitors):
     assert reds_among(n, m, traitors) == {"ic1"}
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_two_traitors_split_four_under_sm_2_where_nobody_counts():
     asks = [["request:3:show_again@10"]]
     assert reds_among(4, 2, "03", "check_length=0", asks=asks, count=300) == {"ic1"}

@@ -68,6 +68,7 @@ def test_what_a_probe_costs(k):
     assert len(probe(run(f"{asked}&do=drop:c~a.Ack"))) == 2 + 4 * k
 
 
+@pytest.mark.soak
 def test_a_dead_member_is_soon_found(scale):
     """The first of its periods in which any of three asks for the dead fourth: 1.421 on average."""
     runs, found = 300 * scale, []

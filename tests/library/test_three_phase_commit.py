@@ -282,7 +282,7 @@ def test_a_site_in_doubt_votes_no_and_learns_the_earlier_outcome():
     assert player.situation["text"] == "Transaction 3: All 4 nodes commit."
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_crashes_and_restarts_keep_agreement_among_many_transactions():
     requests = [f"request:c:begin@{tick}" for tick in range(7, 90, 7)]
     for seed in range(12):

@@ -101,7 +101,7 @@ def test_the_random_attacks_break_3f_nodes(name):
     assert any(safety_violations(attack(name, seed, "too_few=1")) for seed in range(200))
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @each_protocol
 @pytest.mark.parametrize("runs", [30, pytest.param(10_000, marks=pytest.mark.long_soak)])
 def test_the_random_attacks_never_break_3f_plus_1_nodes(name, runs):

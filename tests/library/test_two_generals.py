@@ -158,6 +158,7 @@ def test_disagreement_is_largest_at_a_loss_of_one_in_r(r):
     assert max(grid, key=lambda p: formula(r, 1, p)["one"]) == Fraction(1, r)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("r", "k", "loss"),
     [
@@ -181,7 +182,7 @@ def test_lossy_networks_follow_the_formulas(r, k, loss, scale):
     assert found["sent"] / seeds == pytest.approx(float(exact["sent"]), rel=0.04)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_five_messengers_almost_always_win():
     """2,000 seeds of .0024: 5 nights are expected, 0 to 14 accepted (4 sigma)."""
     alone = [s for s in range(2_000) if decisions(run(f"r=1&k=5&loss=0.3&seed={s}")) == A_ALONE]

@@ -68,14 +68,14 @@ def test_random_attack_with_many_messengers():
     assert decisions(one) == BOTH
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_the_key_is_a_fair_coin_of_the_seed():
     """1,200 seeds: each of 4 keys within 60 of 300 (4 sigma)."""
     keys = [state(run(f"variant=random&r=4&seed={seed}"), "a")["key"] for seed in range(1_200)]
     assert all(abs(keys.count(key) - 300) < 60 for key in (1, 2, 3, 4))
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_random_attack_in_a_lossy_network_stays_below_one_in_r():
     """1,000 seeds, r=5, 30 % lost: the bound is .2; 4 sigma above it would be .25."""
     runs = [run(f"variant=random&r=5&loss=0.3&seed={seed}") for seed in range(1_000)]

@@ -419,7 +419,6 @@ def has_lost_a_majority(one):
 
 
 @pytest.mark.soak
-@pytest.mark.slow
 @pytest.mark.parametrize("count", [300, pytest.param(10_000, marks=pytest.mark.long_soak)])
 def test_random_runs_are_safe_and_use_every_part_of_the_protocol(count):
     seen = Counter()

@@ -138,7 +138,7 @@ def test_all_other_protocols_stay(found: dict[str, Any]) -> None:
     assert "Pings has no title." in found["show"][2]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_the_pages_stay_and_that_of_the_wrong_file_tells_the_mistake(folder: Path) -> None:
     pages, log = run(VISIT, folder)
     assert {page: status for page, (status, _) in pages.items()} == {

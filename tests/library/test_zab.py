@@ -417,7 +417,7 @@ def situations(one):
     return [name for name, is_reached in reached.items() if is_reached]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "runs", [300, pytest.param(10_000, marks=[pytest.mark.long_soak, pytest.mark.timeout(3_600)])]
 )

@@ -40,7 +40,7 @@ def mermaid_errors(texts):
     return json.loads(done.stdout)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("every", [7, pytest.param(1, marks=pytest.mark.long_soak)])
 def test_mermaid_parses_the_presets(every):
     names = [(s, one.name) for s in protocols.catalogue() for one in protocols.get(s).presets]
@@ -77,7 +77,7 @@ def test_mermaid_names_faults_and_the_result(scenario, pattern):
     assert re.search(pattern, pictures.mermaid(run_of(scenario)))
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_long_run_is_cut_at_the_limit_of_mermaid():
     text = pictures.mermaid(run_of("byzantine-generals/?n=8&m=3"))
     assert len(text) <= mermaid_diagram.CHARACTERS_MAX

@@ -55,7 +55,7 @@ def ink(text, anchor="start"):
     return Image.open(BytesIO(raster.rasterize(svg))).getchannel("A")
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("name", ["run.png", "run.gif"])
 def test_a_font_of_the_system_draws_other_characters(dejavu, export, capsys, name):
     def last_frame(label):

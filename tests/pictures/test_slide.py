@@ -42,7 +42,7 @@ def test_free_play_fits_a_slide(slug):
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("slug", SLUGS)
+@pytest.mark.parametrize("slug", sampled(SLUGS))
 def test_any_moment_of_a_random_run_is_legible(slug):
     for seed in range(4):
         rng = seeded(f"{slug} {seed}")

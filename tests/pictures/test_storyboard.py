@@ -110,11 +110,8 @@ def fault_ticks(run):
     return ticks
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    "slug",
-    [pytest.param(one, marks=() if one in UNLIKE else pytest.mark.long_soak) for one in SLUGS],
-)
+@pytest.mark.soak
+@pytest.mark.parametrize("slug", sampled(SLUGS, UNLIKE))
 def test_the_faults_have_panels_with_large_captions(slug):
     for run in presets_and_tries(slug):
         if not (faults := fault_ticks(run)):
@@ -175,7 +172,7 @@ def test_no_text_overlaps_or_leaves_the_picture(slug, count):
         assert size(picture) == (1280, 720)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_crowded_grid_in_print_has_all_headings_its_signs_and_a_legend():
     run = protocols.Run(protocols.parse("swim/?n=20&do=crash:b@3&until=60"))
     picture = storyboard_svg(run, PictureOptions(theme="print"))

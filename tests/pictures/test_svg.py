@@ -351,7 +351,7 @@ def test_any_text_gives_well_formed_xml():
     assert ET.fromstring(element).text == '<b> & "\ufffd'
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("seed", ["1", "2"])
 def test_the_bytes_do_not_depend_on_the_hash_seed(seed):
     names = ["crdt/add-wins", "pbft/small-quorum", "gossip/six"]

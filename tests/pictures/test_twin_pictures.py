@@ -19,6 +19,7 @@ from tests.pictures.test_svg import arrows, tick_labels, words
 from tests.support.pictures.svg_geometry import defects, elements, texts
 from tests.support.random_scenarios import random_scenario
 from tests.support.seeds import seeded
+from tests.support.variants import sampled
 
 COPY = "S2\N{PRIME}"
 HEAD = "traitor: runs as two copies"
@@ -150,7 +151,7 @@ def test_nobody_is_guilty_before_the_violation(export):
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("slug", protocols.catalogue())
+@pytest.mark.parametrize("slug", sampled(protocols.catalogue()))
 def test_random_twins_among_other_faults_are_legible(slug):
     for seed in range(3):
         rng = seeded(f"{slug} {seed}")

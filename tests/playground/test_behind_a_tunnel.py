@@ -109,6 +109,7 @@ def test_a_visitor_cannot_claim_an_address(start, tunnel: Tunnel, tmp_path: Path
         assert any(tunnel.request("/s/", "", **claim).status == 429 for claim in claims)
 
 
+@pytest.mark.soak
 def test_visitors_do_not_share_the_limits_of_a_named_proxy(start, tunnel: Tunnel):
     public = start(PARLEY_PUBLIC=tunnel.origin, PARLEY_PROXY="127.0.0.1")
 
@@ -139,6 +140,7 @@ def test_a_refused_page_is_told_why(start, tunnel: Tunnel, tmp_path: Path):
     assert ["PARLEY_PROXY" in line for line in advice(site)] == [True]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("proxy", "kinds"),
     [
@@ -162,6 +164,7 @@ def test_there_is_no_endless_redirect(proxy, kinds, start, tunnel: Tunnel, tmp_p
     assert f"Its address is {tunnel.origin}/" in local.text
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("variable", ["PARLEY_BASE_URL", "PARLEY_HOSTS"])
 def test_the_variables_work_with_parley_proxy(variable, start, tunnel: Tunnel, tmp_path: Path):
     value = tunnel.origin if variable == "PARLEY_BASE_URL" else ".tunnel.test"
@@ -171,6 +174,7 @@ def test_the_variables_work_with_parley_proxy(variable, start, tunnel: Tunnel, t
     assert advice(site) == []
 
 
+@pytest.mark.soak
 def test_the_command_serves_a_file_in_public(statics: Path, tunnel: Tunnel, tmp_path: Path):
     file = tmp_path / "mine.py"
     file.write_text("import no_such_module\n")

@@ -40,6 +40,7 @@ def test_a_step_draws_its_own_messages_strong_and_labelled(scenario: str) -> Non
             assert 15 <= LABEL_PX * laptop["zoom"] <= 20
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "scenario", ["raft figure-8-broken", "raft-membership membership-bug", "zab zookeeper-4643"]
 )

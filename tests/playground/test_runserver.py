@@ -68,6 +68,7 @@ def test_it_serves_pages_runs_pictures_searches_and_classes(url: str):
     assert asyncio.run(new_room(url))["code"]
 
 
+@pytest.mark.soak
 def test_a_busy_port_ends_it_with_a_sentence(tmp_path: Path):
     with listen_at(HOST, 0) as busy:
         assert runserver(busy.getsockname()[1], tmp_path, PARLEY_DEBUG="1").wait(START_S) == 1
@@ -75,6 +76,7 @@ def test_a_busy_port_ends_it_with_a_sentence(tmp_path: Path):
     assert last_line.startswith("Parley cannot start: ") and "in use" in last_line
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("arguments", "advice"),
     [
@@ -93,6 +95,7 @@ def test_an_argument_that_cannot_work_is_refused_with_advice(arguments, advice, 
     assert advice in line
 
 
+@pytest.mark.soak
 def test_an_allowed_address_is_served_and_ignored_options_are_named(tmp_path: Path):
     ignored = "--nothreading --websocket-max-frame-size"
     arguments = f"127.0.0.2:0 --noreload --skip-checks --nostatic --insecure {ignored} 5"

@@ -37,6 +37,7 @@ def test_a_socket_from_another_origin_is_refused(origin: str, site: Site) -> Non
         assert page.hear("hello")
 
 
+@pytest.mark.soak
 def test_after_kill_9_a_page_goes_on_where_it_was(own_site: Site) -> None:
     with page_on(own_site) as page:
         page.say(id="c1", open={"scenario": LARGE})

@@ -79,7 +79,7 @@ print(web.get("/healthz").status_code)
 """
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize(("hsts", "subdomains"), [("", False), ("subdomains", True)])
 def test_only_preload_asks_for_the_preload_list(hsts: str, subdomains: bool) -> None:
     names = "s.SECURE_HSTS_SECONDS, s.SECURE_HSTS_INCLUDE_SUBDOMAINS, s.SECURE_HSTS_PRELOAD"

@@ -53,7 +53,7 @@ def test_without_a_proof_nothing_is_claimed():
     assert (finding.verdict, finding.minimal) == ("found", False)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_where_timers_go_off_for_ever_it_says_how_far_it_is_proven():
     given_up = last("raft/?n=3", CRASH, properties=("election_safety",), states_max=5_000)
     assert said(given_up) == (

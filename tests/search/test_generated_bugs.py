@@ -31,7 +31,7 @@ def test_rules_are_changed_but_not_texts_or_the_fields_of_properties():
     assert not [one for one in changes if "because" in one.old or "self.votes" in one.old]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_each_stored_link_shows_what_its_entry_says():
     wrong = [bug for bug in stored_bugs() if not is_confirmed(bug)]
     assert wrong == [], "Repair these entries as benchmarks/generated_bugs.py says. Remove none."

@@ -70,7 +70,7 @@ def test_bounds_on_faults_are_kept():
             assert world.used.get(fault, 0) <= most.get(fault, 0)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("fifo", [0, 1])
 def test_a_search_as_given_keeps_all_requests_and_drops_nothing(fifo):
     requests = ("r1:submit:command=a@0", "r2:submit:command=b@0", "r2:submit:command=c@9")

@@ -50,15 +50,20 @@ def found_within(scenario, faults=None, runs=2_000, **options):
     ("slug", "bug"),
     [
         ("paxos", "ignores-accepted"),  # a second proposer
-        ("multi-paxos", "forgets-promise"),  # a message that arrives long after a restart
-        ("nakamoto", "counts-blocks"),  # parameters with which nothing is guaranteed
-        ("lease", "no-fencing"),  # a second client, and a slow one
         ("lease", "no-lease"),  # liveness, with another parameter
-        ("abd-register", "half-is-enough"),  # another number of nodes
         ("reliable-broadcast", "no-amplification"),  # a traitor's single lies
-        ("swim", "no-suspicion"),  # a fault that the protocol does not tolerate
         ("primary-backup", "answers-first"),  # a crash between two sends
-        ("streamlet", "ignores-gaps"),  # all votes are late
+        *(
+            pytest.param(slug, bug, marks=pytest.mark.soak)
+            for slug, bug in (
+                ("multi-paxos", "forgets-promise"),  # a message that arrives long after a restart
+                ("nakamoto", "counts-blocks"),  # parameters with which nothing is guaranteed
+                ("lease", "no-fencing"),  # a second client, and a slow one
+                ("abd-register", "half-is-enough"),  # another number of nodes
+                ("swim", "no-suspicion"),  # a fault that the protocol does not tolerate
+                ("streamlet", "ignores-gaps"),  # all votes are late
+            )
+        ),
         *(
             pytest.param(slug, bug, marks=pytest.mark.long_soak)
             for slug in ("streamlet", "casper-ffg", "mysticeti")

@@ -7,6 +7,7 @@ import pytest
 from protocols import Refused, Run, catalogue, describe, find, parse
 from protocols.search.jobs import Find, Measure, Shrink, run_job
 from protocols.teaching.lessons.tasks import solution_steps
+from tests.support.variants import sampled
 
 pytestmark = pytest.mark.slow
 TWIN = "twin:s2:s1/s3@0"
@@ -91,6 +92,7 @@ def test_a_late_twin_does_harm_without_a_change_of_the_past(n, sides):
     assert (scenario.seed, scenario.values["n"], scenario.live) == (8, n, True)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("name", "node", "sides", "change"),
     [
@@ -120,6 +122,7 @@ def test_a_run_with_a_twin_is_shrunk_explained_and_measured():
     assert next(one for one in measures if one["name"] == "election_safety")["mean"] == 1
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("rest", "adds_twin"),
     [("#goal=election_safety&with=twin", True), (f"&do={TWIN}#goal=election_safety", False)],
@@ -131,7 +134,7 @@ def test_a_task_that_allows_or_has_a_twin_gets_a_solution(rest, adds_twin):
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("slug", catalogue())
+@pytest.mark.parametrize("slug", sampled(catalogue()))
 def test_twins_combine_with_all_faults_of_every_protocol(slug):
     kinds = {*describe(slug)["menu"], "twin"} - {"clock", "delay", "overtake"}
     finding = searched(f"{slug}/", dict.fromkeys(kinds, 1), seconds=60, widen=True)

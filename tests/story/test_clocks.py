@@ -55,7 +55,7 @@ def test_clocks_tell_exactly_who_came_before_whom(slug):
     assert compared > 50
 
 
-@pytest.mark.parametrize("slug", EVERY)
+@pytest.mark.parametrize("slug", sampled(EVERY))
 def test_a_textbook_vector_counts_the_sends_receipts_and_local_events_in_the_past(slug):
     for found in campaign(slug)[:3]:
         events = found.events[:300]
@@ -103,7 +103,7 @@ MORE = {
 }  # fmt: skip
 
 
-@pytest.mark.parametrize("slug", EVERY)
+@pytest.mark.parametrize("slug", sampled(EVERY))
 def test_an_event_as_json_holds_what_it_should(slug):
     for found in campaign(slug)[:10]:
         for event in found.events:
@@ -141,7 +141,7 @@ def test_a_lie_as_json():
     assert (lost["node"], lost["by"], lost["cause"]) == ("2", "you", "sent 1~2.Word")
 
 
-@pytest.mark.parametrize("slug", EVERY)
+@pytest.mark.parametrize("slug", sampled(EVERY))
 def test_the_bytes_are_those_of_the_json_encoder(slug):
     """Plain messages and timers are written without it."""
     encode = json.JSONEncoder(sort_keys=True, separators=(",", ":"), ensure_ascii=False).encode

@@ -43,6 +43,7 @@ def drawn(run, step):
     return {run.events[seq].message for seq in step.events} - {None}
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("scenario", SCENARIOS)
 def test_captions_written_as_notes_draw_the_same_pictures(scenario):
     preset = protocols.preset(*scenario.split())

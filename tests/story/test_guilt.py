@@ -145,7 +145,7 @@ def with_restarts_and_bug(name, seed):
     return link
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("name", ["pbft", "tendermint"])
 @pytest.mark.parametrize("runs", [50, pytest.param(1_000, marks=pytest.mark.long_soak)])
 def test_an_honest_node_is_never_guilty_despite_restarts_and_bugs(name, runs):

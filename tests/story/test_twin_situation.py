@@ -48,7 +48,7 @@ def checked_word(slug, seed):
     return word
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_the_word_agrees_with_the_rest_of_a_random_run():
     slugs = ("choreography", "durable-execution", "event-driven", "maekawa", "orders", "raft")
     words = Counter(checked_word(slug, seed) for slug in slugs for seed in range(4))

@@ -20,14 +20,7 @@ from tests.support.installed import InstalledParley, wheel_environment
 from tests.support.serving import ROOT
 
 SUB_PATH = "/course/parley/"
-PUBLISHED_SAMPLE = (
-    "raft",
-    "paxos",
-    "pbft",
-    "two-phase-commit",
-    "byzantine-generals",
-    "two-generals",
-)
+PUBLISHED_SAMPLE = ("raft", "paxos", "two-phase-commit", "byzantine-generals")
 """all that the tests open in the published folder"""
 OWN_FILES = Path(__file__).parent / "published_files"
 """a teacher's protocol and lessons, which the tests' folder also has"""

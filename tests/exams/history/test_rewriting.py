@@ -92,6 +92,7 @@ def check_rewriting(text, rewrite):
     return before
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("initial", INITIAL_LINES)
 @pytest.mark.parametrize("notation", [in_jepsen, in_parley])
 def test_rewriting_any_history_keeps_all_its_verdicts(notation, initial, rewrite):

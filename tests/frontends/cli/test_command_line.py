@@ -231,7 +231,7 @@ def test_columns_of_the_terminal_count(say: Say, monkeypatch: pytest.MonkeyPatch
     assert say("run", LIAR)[1] != say("run", LIAR, "--width", "120")[1]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_terminal_without_the_letters_gets_the_same_drawing_in_ascii() -> None:
     words = ("run", MERE_DROP, "--width", "90")
     plain, _ = start(*words, PYTHONIOENCODING="ascii").communicate()

@@ -8,7 +8,7 @@ from protocols import Run, describe, parse
 from protocols.frontends.stage import record
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("link", ["paxos/?seed=3", "byzantine-generals/?n=10&m=2"])
 def test_a_run_that_is_not_live_has_one_end(link):
     run = Run(parse(link)).finish()

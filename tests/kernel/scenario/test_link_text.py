@@ -18,7 +18,7 @@ WITH_COPIES = preset("paxos", "reuses-ballots")
 SCENARIOS = st.builds(random_scenario, st.sampled_from(catalogue()), st.integers().map(Random))
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @given(SCENARIOS, st.sampled_from(["", "#e=5", "#goal=agreement&locked"]), st.integers(20, 80))
 @example(WITH_COPIES, "", 72)
 @example(parse("token-ring/"), "", 72)

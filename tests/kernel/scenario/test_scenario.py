@@ -45,7 +45,7 @@ def test_a_canonical_text_needs_no_escape(many):
         assert quote(scenario.text, safe="~:@,/=*?&-._") == scenario.text
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @with_many
 def test_raw_and_encoded_writings_are_read_alike(many):
     for scenario in many:

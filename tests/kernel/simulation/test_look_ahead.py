@@ -82,7 +82,7 @@ def finished(link: str) -> Run:
     return Run(protocols.parse(link)).finish()
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "query",
     [

@@ -157,7 +157,7 @@ def test_the_events_add_up_and_keep_to_the_sides(toy):
         audit(Run(with_twins(toy, number)).finish())
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("toy", SHELF)
 @pytest.mark.parametrize("runs", [4, pytest.param(100, marks=pytest.mark.long_soak)])
 def test_a_branch_equals_a_fresh_run(toy, runs, monkeypatch):

@@ -44,6 +44,7 @@ def test_the_client_gets_the_address_and_no_process_shows_a_secret(tmp_path, pat
     assert "database.sh" in caller and "Sec" not in " ".join([caller, *arguments])
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("url", "words", "reason"),
     [

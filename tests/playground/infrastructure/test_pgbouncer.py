@@ -58,16 +58,19 @@ def printed(code: str, url: str, statics: Path) -> str:
     return subprocess.check_output(command, cwd=ROOT, env=env, text=True, timeout=60)
 
 
+@pytest.mark.soak
 def test_every_connection_has_the_timeouts(postgres: PostgresServer, statics: Path):
     with pgbouncer(postgres) as url:
         assert printed(SHOW_TIMEOUTS, url, statics).split() == ["5s", "10s"] * 2
 
 
+@pytest.mark.soak
 def test_a_direct_address_can_replace_a_timeout(postgres: PostgresServer, statics: Path):
     url = f"{postgres.database()}&options=-c%20statement_timeout%3D0"
     assert printed(SHOW_TIMEOUTS, url, statics).split() == ["0", "10s"] * 2
 
 
+@pytest.mark.soak
 def test_a_full_pool_keeps_no_thread(postgres: PostgresServer, statics: Path):
     with pgbouncer(postgres, "default_pool_size = 1") as url, psycopg.connect(url) as other:
         other.execute("SELECT 1")

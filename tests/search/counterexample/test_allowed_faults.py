@@ -79,7 +79,7 @@ def test_only_the_given_network_may_be_too_slow(network, faults, expected):
     assert is_allowed(parse(given + faults), "one_leader", parse(given), {}) == expected
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_three_phase_commit_is_not_blamed_for_early_timers():
     scenario, faults, properties = setting_for(parse("three-phase-commit/?n=3&net=2"))
     came = explore(scenario, faults, properties=properties)

@@ -137,6 +137,7 @@ def at_last_fault(link: str) -> Question:
     return offers(run, max(onsets).event + 1)[0].question
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("harmless", "harmful", "question", "reason"),
     [

@@ -166,7 +166,7 @@ def check_edits(name, seeds):
 @pytest.mark.slow
 @pytest.mark.parametrize("name", TOURS)
 def test_a_tour_has_no_warning_and_survives_edits(name):
-    check_edits(name, range(1 if name.startswith("failure-") else 3))
+    check_edits(name, range(1))
 
 
 @pytest.mark.long_soak

@@ -116,6 +116,7 @@ async def without_redis(jobs: Jobs, worker: LabWorker, redis: RedisServer) -> No
     assert b"finding" in (await whole(jobs, SHORT))[-1]
 
 
+@pytest.mark.soak
 async def test_whoever_dies_at_work_is_replaced_and_the_last_one_missed(
     jobs: Jobs, hire: Callable[[], LabWorker]
 ) -> None:

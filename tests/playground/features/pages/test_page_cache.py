@@ -74,6 +74,7 @@ def test_the_etag_of_another_page_gets_the_whole_page(web: Client) -> None:
     assert web.get("/raft/?seed=6", headers={"if-none-match": etag}).status_code == 200
 
 
+@pytest.mark.soak
 def test_two_workers_send_the_same_etags(site: Site, own_site: Site) -> None:
     def etag(worker: Site, address: str) -> str:
         same_host = {"Host": "localhost"}  # as behind nginx; a page contains its origin

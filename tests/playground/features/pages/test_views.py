@@ -20,6 +20,7 @@ from playground.features.pages.link_repair import ATTEMPTS_MAX, nearest_scenario
 from playground.features.pages.protocol_list import first_scenario
 from playground.infrastructure.database.tables import Tables
 from protocols import Run, catalogue, describe, parse
+from tests.support.variants import sampled
 
 ORDERS = "byzantine-generals"
 POLICY = {
@@ -128,7 +129,7 @@ def challenge_links(slug: str) -> list[str]:
     return [f'href="/{html.escape(one["link"])}"' for one in challenges]
 
 
-@pytest.mark.parametrize("slug", catalogue())
+@pytest.mark.parametrize("slug", sampled(catalogue()))
 def test_a_bare_address_brings_the_first_preset_with_its_run_and_the_challenges(
     slug: str, web: Client
 ) -> None:
@@ -261,7 +262,7 @@ VALUES = st.one_of(
 )
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @given(st.lists(st.tuples(PIECES, VALUES), max_size=8), st.booleans(), st.sampled_from(catalogue()))
 def test_any_link_gets_a_clear_answer(
     pairs: list[tuple[str, str]], escaped: bool, slug: str

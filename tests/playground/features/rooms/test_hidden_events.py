@@ -6,6 +6,8 @@ import urllib.request
 from collections.abc import Iterator
 from typing import Any
 
+import pytest
+
 from tests.support.reference_client import BESIDE, TraceClient, whole, wire_events
 from tests.support.rooms.room_client import Person, ask, gathered, new_room, people
 from tests.support.serving import Site
@@ -124,6 +126,7 @@ async def no_verdict_told(one: Witness, show: dict[str, Any]) -> None:
     one.heard.clear()
 
 
+@pytest.mark.soak
 async def test_no_frame_of_a_hold_has_a_verdict_a_title_or_a_later_event(own_site: Site):
     """The teacher's page, in Node, says where each run halts."""
     urls = [own_site.url]

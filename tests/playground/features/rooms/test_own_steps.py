@@ -43,6 +43,7 @@ async def secrets(listener: Listener, host: Person) -> list[str]:
     return [text for text in (TITLE, WORDS, *TEXTS) if text in heard]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("run", [FIGURE_8, LIVE])
 async def test_steps_come_as_the_teacher_reaches_them(two_workers: list[Site], run: str):
     urls = [site.url for site in two_workers]

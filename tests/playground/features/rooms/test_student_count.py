@@ -1,5 +1,7 @@
 """The host's count of students follows people, not sockets."""
 
+import pytest
+
 from tests.support.rooms.room_client import Person, new_room, people, projector_secret
 from tests.support.serving import Site
 
@@ -22,6 +24,7 @@ async def test_two_tabs_count_once_and_a_phone_without_signal_stops_counting(sit
             assert not tab.closes
 
 
+@pytest.mark.soak
 async def test_students_who_have_joined_count_at_another_worker_and_after_its_restart(
     two_workers: list[Site],
 ):

@@ -144,6 +144,7 @@ async def test_a_room_is_deleted_while_another_worker_adds_a_row(two_workers: li
         assert "ack" in await deletion
 
 
+@pytest.mark.soak
 async def test_the_host_sees_how_many_follow_and_what_the_others_do(two_workers: list[Site]):
     sites = two_workers
     host, viewers, _ = await class_of([site.url for site in sites], 6)
@@ -167,6 +168,7 @@ async def test_the_host_sees_how_many_follow_and_what_the_others_do(two_workers:
         assert not any(one.crowd for one in viewers)
 
 
+@pytest.mark.soak
 async def test_wrong_codes_count_wherever_they_are_tried(workers: Workers, redis: RedisServer):
     sites = workers(2)
     room = await new_room(sites[0].url)

@@ -71,7 +71,7 @@ def test_bytecode_is_sent_only_with_the_source_that_it_was_made_from(tmp_path, m
     assert compiled(source.swapcase()) == 0
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_page_without_own_code_has_every_module_that_parley_imports(tmp_path):
     sources = b"".join(package_sources().values()).decode()
     # The template has the text of a file with tests, which the browser never runs.

@@ -98,7 +98,7 @@ def wander(text: str, steps: list[tuple[str, Any]]) -> None:
         assert wire_events(run) == events
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @given(walks())
 def test_branches_always_return_to_the_same_bytes(walk: tuple[str, list[tuple[str, Any]]]) -> None:
     wander(*walk)

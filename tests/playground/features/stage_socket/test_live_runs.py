@@ -125,7 +125,7 @@ def test_an_action_soon_after_another_simulates_no_earlier_tick(
         run.finish()
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("kept", [8, 256])
 def test_requests_in_quick_succession_give_the_views_of_the_link(
     monkeypatch: pytest.MonkeyPatch, kept: int

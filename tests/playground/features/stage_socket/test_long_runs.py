@@ -168,7 +168,7 @@ def opened(scenario, near):
     return talk
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "scenario", [RING.extended(1_000_000), parse("raft/?until=1000000&do=heal@999999")]
 )
@@ -184,7 +184,7 @@ def test_a_long_run_stops_soon_after_the_playhead_until_that_moves(scenario):
 MANY_HARMS = parse("bully/?checks=1&newcomers=2&live=1&net=6&until=300&do=crash:2@20")
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("is_link_kept", [True, False])
 def test_short_versions_of_past_harms_are_chosen_when_they_are_asked_for(is_link_kept, monkeypatch):
     chosen, choose = [], run_module.short_version
@@ -203,7 +203,7 @@ def test_short_versions_of_past_harms_are_chosen_when_they_are_asked_for(is_link
     assert with_news(talk.page.account) == with_news(opened(MANY_HARMS, None).page.account)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.usefixtures("small_distances")
 def test_random_links_show_at_a_random_playhead_what_a_whole_run_shows(scale):
     omitted = Counter()

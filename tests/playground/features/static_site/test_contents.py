@@ -115,7 +115,7 @@ def test_the_front_page_links_to_the_licences(files: dict[str, bytes]):
         assert (folder / "LICENSE").read_text("utf-8").strip() in files["licences.txt"].decode()
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("name", "text", "status", "said"),
     [

@@ -140,7 +140,7 @@ def test_the_still_picture_ends_with_the_link_although_the_recording_goes_on():
     assert b64decode(picture[1]).decode() == pictures.slide_svg(protocols.Run(scenario))
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("form", ["my lock.py", "my_lock", "my_lock.zip"])
 def test_own_code_is_only_in_a_page_that_may_be_changed(form: str, tmp_path: Path):
     code = protocol_text("lock") + "# my private remark\n"
@@ -247,7 +247,7 @@ def test_a_symbolic_link_and_the_permissions_stay():
     assert Path("target.html").stat().st_mode & 0o777 == 0o640
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_it_needs_no_settings_and_no_module_that_windows_lacks():
     unix = "sys.modules.update(dict.fromkeys(['fcntl', 'grp', 'pwd', 'resource', 'termios']))"
     done = in_a_process(unix, "--changes", "--output", "run.html")

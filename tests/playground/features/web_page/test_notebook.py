@@ -102,7 +102,7 @@ def test_a_search_result_tells_and_shows_its_counterexample(search):
     assert repr(result).startswith(f"{type(result).__name__}(")
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("name", SEARCHES)
 def test_a_search_without_a_counterexample_claims_only_what_it_knows(name: str):
     result = SEARCHES[name](BROKEN.mended())

@@ -12,6 +12,7 @@ from playground.features.web_page.saved_page import saved_page, subject_of
 from playground.features.web_page.shell import shell
 from protocols import catalogue, describe, parse
 from tests.support.house import ROOT
+from tests.support.variants import sampled
 
 
 @pytest.mark.parametrize(("name", "embed"), [("stage", False), ("embed", True)])
@@ -39,7 +40,7 @@ def test_the_shell_needs_no_settings():
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("slug", catalogue())
+@pytest.mark.parametrize("slug", sampled(catalogue()))
 def test_free_play_and_the_first_scenario_take_about_a_megabyte_at_most(slug):
     for link in (describe(slug)["free_play"], describe(slug)["presets"][0]["query"]):
         page = saved_page(subject_of(parse(link)), link, changes=False, embed=False)

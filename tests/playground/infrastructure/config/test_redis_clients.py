@@ -107,6 +107,7 @@ def test_every_client_reaches_the_same_database(places, url, tmp_path):
     assert outcomes(url.format(**places), tmp_path) == dict.fromkeys(CLIENTS, 2)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "url", ["rediss://:{password}@{tls}/2", "rediss://:{password}@{other_name}/2?{authority}"]
 )
@@ -123,6 +124,7 @@ answer.delay("key", sys.argv[1])
 """
 
 
+@pytest.mark.soak
 async def test_a_lab_worker_does_a_job_over_tls(places, tmp_path):
     url = "rediss://:{password}@{tls}/3?{authority}&health_check_interval=30".format(**places)
     request = write_request(Find("two-generals/?r=3", faults={"drop": 1}))

@@ -97,7 +97,7 @@ def test_addresses_of_redis(url):
     assert redis_client.checked_redis_url(url) == url
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("command", "name", "url"),
     [

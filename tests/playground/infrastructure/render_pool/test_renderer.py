@@ -60,7 +60,7 @@ def test_a_killed_process_is_replaced(renderer: Renderer) -> None:
     assert renderer.quick.process.child.poll() is None
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_slow_animation_does_not_delay_a_picture(renderer: Renderer) -> None:
     pid = pause(renderer.slow.process)
     with pytest.raises(Unavailable):
@@ -70,6 +70,7 @@ def test_a_slow_animation_does_not_delay_a_picture(renderer: Renderer) -> None:
     assert renderer.render(job(1, "run.gif"), "a")
 
 
+@pytest.mark.soak
 def test_a_slow_job_moves_to_the_slow_queue_and_is_stopped_there(renderer: Renderer) -> None:
     pids = [pause(renderer.quick.process), pause(renderer.slow.process)]
     renderer.quick.process.seconds_max = renderer.slow.process.seconds_max = 0.05

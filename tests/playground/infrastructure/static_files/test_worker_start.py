@@ -28,6 +28,7 @@ def refusal(statics: Path, folder: Path) -> str:
     return done.stderr
 
 
+@pytest.mark.soak
 def test_a_worker_in_a_fresh_clone_names_the_missing_command(tmp_path: Path):
     assert "collectstatic" in refusal(tmp_path / "static", tmp_path)
 
@@ -38,6 +39,7 @@ def test_a_worker_refuses_the_files_of_another_release(statics: Path, tmp_path: 
     assert "collectstatic" in refusal(older, tmp_path)
 
 
+@pytest.mark.soak
 def test_a_worker_refuses_copies_without_their_hashed_names(statics: Path, tmp_path: Path):
     unfinished = shutil.copytree(statics, tmp_path / "static")
     (unfinished / "staticfiles.json").write_text('{"paths": {}, "version": "1.1"}', "ascii")

@@ -63,7 +63,7 @@ async def test_every_student_gets_in(
         assert not site.complaints()
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 async def test_a_class_fits_into_the_select_of_windows_and_more_are_refused(
     statics: Path, tmp_path: Path
 ):

@@ -25,7 +25,7 @@ __main__.main()
 """
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_each_file_gets_a_server_and_a_database(tmp_path: Path, statics: Path):
     with ExitStack() as running:
         for name in ("first", "other"):

@@ -94,7 +94,7 @@ def test_only_so_many_jobs_are_paused_at_once():
     assert (max(most), len(most)) == (PAUSED_MAX + 1, 3 * PAUSED_MAX)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("slug", ["raft", "pbft", "bully"])
 def test_runs_that_share_a_state_machine_are_the_same_if_they_interrupt_each_other(slug):
     """Each pause of one run, also within a tick or a replay, has a turn of another one."""

@@ -98,6 +98,7 @@ def compare_screens(slug, seed):
     return skipped(short), sum(not one.startswith("request:") for one in run.world.effective)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("name", UNLIKE)
 def test_the_screen_is_that_of_a_phone_with_all_events(name):
     assert all(compare_screens(name, 1))

@@ -302,7 +302,7 @@ async def test_live_runs_that_do_not_fit_together_grow_in_place(monkeypatch: pyt
         assert sum("header" in json.loads(frame)["trace"] for frame in pupil.frames) == 1
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 async def test_the_runs_before_many_actions_are_freed(monkeypatch: pytest.MonkeyPatch):
     monkeypatch.setattr(room_limits, "runs_kept_bytes", 0)
     pupil, shown = Pupil(RunCache()), weakref.WeakSet[object]()

@@ -74,6 +74,7 @@ def test_a_game_without_lies_has_the_moves_that_its_offer_says(scenario: str):
     assert max(moves(played(scenario, [])).values()) == offer_of(parse(scenario)).moves <= 3
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("tactic", [silent, at_random])
 @pytest.mark.parametrize("traitors", ["0", "2", "01", "123"])
 @pytest.mark.parametrize("scenario", [FREE_PBFT, *(f"{slug}/?seed=1" for slug in EXAMPLES)])
