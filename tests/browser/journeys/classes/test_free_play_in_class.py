@@ -35,6 +35,7 @@ PASTE = """text => {
 TICKS = 400
 WALL_LEAST_PX = 50
 VISIBLE_HEIGHT = """wall => {
+  if (!wall.isConnected) return 0; // the diagram has just been drawn anew
   const ends = [".dg-scroll", ".dg-paper"].map(of => wall.closest(of).getBoundingClientRect());
   return Math.min(innerHeight, ...ends.map(box => box.bottom)) - wall.getBoundingClientRect().top;
 }"""
