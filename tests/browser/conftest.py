@@ -26,11 +26,16 @@ from scripts.local_servers import MissingProgram
 from tests.support.browser.labels import can_judge
 from tests.support.browser.profiles import KeptProfile, ProfilePool, Profiles
 from tests.support.browser.python_start import hold_machine_code, load_snapshot, save_snapshot
-from tests.support.chromium import PATIENCE_MS, chromium_path, cpu_saving_arguments, launched
+from tests.support.chromium import (
+    PATIENCE_MS,
+    PYTHON_START_MS,
+    chromium_path,
+    cpu_saving_arguments,
+    launched,
+)
 from tests.support.published import FileServer
 from tests.support.serving import Site, once
 
-PYTHON_START_MS = 60_000
 COLOUR_RULES = ["color-contrast", "link-in-text-block"]
 # axe leaves out some rules of these levels by default, such as the experimental ones.
 WCAG_AA_TAGS = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22a", "wcag22aa"]

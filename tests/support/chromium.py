@@ -23,6 +23,7 @@ ARGUMENTS = [
 ]
 PATIENCE_MS = 30_000
 """How long a test waits for a page. The server may take 25 s for a picture on a busy machine."""
+PYTHON_START_MS = 60_000
 # Set FONTCONFIG_FILE to run with other fonts, such as /etc/fonts/fonts.conf for the machine's own.
 FONTS = {"FONTCONFIG_FILE": str(Path(__file__).with_name("fonts.conf"))}
 

@@ -7,7 +7,6 @@ from playwright.sync_api import expect
 
 from playground.features.web_page.saved_page import saved_page, subject_of
 from protocols import parse
-from tests.browser.conftest import PYTHON_START_MS
 from tests.support.browser.lesson import start_class
 from tests.support.browser.saved_pages import (
     CHANGES,
@@ -19,6 +18,7 @@ from tests.support.browser.saved_pages import (
 )
 from tests.support.browser.share import open_share
 from tests.support.browser.stage import Stage
+from tests.support.chromium import PYTHON_START_MS
 from tests.support.own_file.served_file import served
 from tests.support.own_file.texts import COUNTS_TWICE, GOOD, STEP_LINE, with_step
 from tests.support.saved_data import data_of

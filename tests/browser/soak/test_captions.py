@@ -8,7 +8,6 @@ from playwright.sync_api import Page, expect
 import protocols
 from protocols import Run, preset
 from protocols.run import caption_steps
-from tests.browser.conftest import PYTHON_START_MS
 from tests.support.browser.captions import (
     EXPLAIN,
     FIGURE_8,
@@ -26,6 +25,7 @@ from tests.support.browser.saved_pages import offline_page, page_of, preset_link
 from tests.support.browser.share import open_share
 from tests.support.browser.stage import Stage
 from tests.support.browser.tours import press
+from tests.support.chromium import PYTHON_START_MS
 from tests.support.library.captions import captioned, run_and_steps
 from tests.support.own_file.texts import GOOD
 from tests.support.rooms import captioned_run

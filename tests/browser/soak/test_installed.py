@@ -6,9 +6,10 @@ from types import SimpleNamespace
 import pytest
 from playwright.sync_api import Browser, expect
 
-from tests.browser.conftest import PYTHON_START_MS, Watch, new_profile
+from tests.browser.conftest import Watch, new_profile
 from tests.support.browser.saved_pages import offline_page
 from tests.support.browser.stage import Stage
+from tests.support.chromium import PYTHON_START_MS
 from tests.support.variants import in_long_soak
 
 

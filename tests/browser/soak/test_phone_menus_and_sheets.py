@@ -3,12 +3,12 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import PYTHON_START_MS
 from tests.support.browser.labels import WHOLE
 from tests.support.browser.lesson import begin
 from tests.support.browser.phone import back, layers, opened, phone, tap
 from tests.support.browser.reach import FIND_OPENERS, LAYERS, OPENERS, UNREACHABLE
 from tests.support.browser.stage import Stage
+from tests.support.chromium import PYTHON_START_MS
 from tests.support.variants import in_long_soak
 
 SIZES = [(360, 640), *in_long_soak((844, 390), (390, 844), (820, 1180))]

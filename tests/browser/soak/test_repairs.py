@@ -6,10 +6,10 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import PYTHON_START_MS
 from tests.support.browser.lesson import Class, Profile, start_free_play
 from tests.support.browser.live import changes
 from tests.support.browser.stage import Stage
+from tests.support.chromium import PYTHON_START_MS
 
 
 @pytest.fixture

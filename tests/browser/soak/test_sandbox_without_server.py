@@ -11,13 +11,13 @@ from urllib.parse import quote
 import pytest
 from playwright.sync_api import Frame, Page, expect
 
-from tests.browser.conftest import PYTHON_START_MS
 from tests.support.browser.misbehaving_protocols import (
     MAIN,
     MISBEHAVIOUR,
     reached_from,
     with_handler,
 )
+from tests.support.chromium import PYTHON_START_MS
 from tests.support.own_file.source_links import source_fragment
 from tests.support.published import OWN_FILES, FileServer, Handler
 from tests.support.published_files.tally import MARKUP

@@ -8,7 +8,6 @@ import pytest
 from playwright.sync_api import expect
 
 from protocols import describe
-from tests.browser.conftest import PYTHON_START_MS
 from tests.support.browser.saved_pages import (
     offers_nothing_missing,
     offline_page,
@@ -20,6 +19,7 @@ from tests.support.browser.stage import (
     Stage,
     open_search,
 )
+from tests.support.chromium import PYTHON_START_MS
 from tests.support.variants import in_long_soak
 
 COMMIT = "two-phase-commit/?seed=77"

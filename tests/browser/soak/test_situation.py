@@ -7,12 +7,12 @@ from playwright.sync_api import Locator, Page, WebSocketRoute, expect
 
 import protocols
 from protocols.own_file.template import protocol_text
-from tests.browser.conftest import PYTHON_START_MS
 from tests.support.browser.editor import write
 from tests.support.browser.labels import WHOLE
 from tests.support.browser.lesson import Class, Profile, start_free_play
 from tests.support.browser.live import tick
 from tests.support.browser.stage import Stage
+from tests.support.chromium import PYTHON_START_MS
 from tests.support.variants import in_long_soak
 
 LAPTOP, PHONE = {"width": 1366, "height": 768}, {"width": 390, "height": 844}

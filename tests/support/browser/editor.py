@@ -6,8 +6,8 @@ from playwright.sync_api import Locator, Page, expect
 
 import protocols
 from protocols.own_file.template import protocol_text
-from tests.browser.conftest import PYTHON_START_MS
 from tests.support.browser.share import open_share
+from tests.support.chromium import PYTHON_START_MS
 from tests.support.own_file.source_links import scenario_in
 
 TEMPLATE = protocol_text("my_protocol")

@@ -10,10 +10,9 @@ from playwright.sync_api import Browser, Page, expect
 
 from playground.features.web_page.saved_page import saved_page, subject_of
 from protocols import describe, parse
-from tests.browser.conftest import PYTHON_START_MS
 from tests.support.browser.share import drop, open_share
 from tests.support.browser.stage import large_sentence, promised, situation_of
-from tests.support.chromium import PATIENCE_MS
+from tests.support.chromium import PATIENCE_MS, PYTHON_START_MS
 
 CHANGES, SMALL = "Readers may change the run", "Small form for slides"
 OFFERS = re.compile(
