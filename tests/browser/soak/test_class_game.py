@@ -201,3 +201,12 @@ def test_a_class_on_raft_plays_the_generals_and_comes_back(profile: Profile):
     for stage in (host, phone):
         expect(stage.page.locator("h1")).to_contain_text("Raft")
         expect(stage.scrubber).to_have_value("9")
+
+
+def test_the_dialog_says_why_a_run_is_not_offered(profile: Profile):
+    lesson = begin(profile, "casper-ffg/?seed=1")
+    phone, setup = lesson.phone(), open_setup(lesson)
+    expect(setup).to_contain_text("“Casper FFG” has no rule that tells a player how to act.")
+    expect(setup.get_by_role("combobox", name="Protocol")).to_have_count(0)
+    setup.get_by_role("button", name="Start the game").click()
+    expect(game(phone)).to_contain_text(re.compile("You are (Commander|Lieutenant)"))

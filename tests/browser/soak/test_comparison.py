@@ -94,3 +94,12 @@ def test_a_published_pair_names_a_bad_value_and_fits_a_phone(folder_page: Page):
     # A phone opens a run with a fault on its diagram, above the faults.
     expect(page.locator("#watch-card .account-lines")).to_be_visible()
     expect(page.locator("#diagram")).to_be_visible()
+
+
+def test_two_protocols_without_a_view_change_have_nothing_to_replay(page: Page):
+    page.goto("/compare/streamlet/mysticeti/?workload=leader&f=1")
+    expect(page.locator("h1")).to_have_text("Neither Streamlet nor Mysticeti has a view change")
+    expect(page.get_by_role("slider")).to_be_hidden()
+    page.get_by_role("radio", name="One command").check()
+    expect_arrows(page, 24, 36)
+    expect(page.get_by_role("slider")).to_be_visible()

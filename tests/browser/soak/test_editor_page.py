@@ -10,7 +10,9 @@ from tests.support.browser.editor import TEMPLATE, opened, wait_for_run, without
 from tests.support.browser.lesson import play_on
 from tests.support.browser.share import drop, saved
 from tests.support.browser.stage import Stage, choose, open_search
+from tests.support.chromium import PYTHON_START_MS
 from tests.support.own_file.source_links import source_in
+from tests.support.own_file.texts import WRONG_BUTTON, line_of
 
 COUNTS_TWICE = TEMPLATE.replace("if sender not in self.counted:", "if True:")
 
@@ -147,3 +149,18 @@ def test_a_failed_start_is_tried_again_with_the_draft_and_may_be_late(python_pag
     page.evaluate("holdsMessage = false; dispatchEvent(held)")
     wait_for_run(page)
     expect(page.locator("#output-text")).to_contain_text("my draft")
+
+
+def test_a_dropped_file_starts_its_free_play_and_hears_of_its_mistakes(python_page, watch):
+    watch.allow("404")  # the library has no protocol of this name
+    page = python_page
+    page.goto("/privacy/")
+    drop(page, "greetings.py", WRONG_BUTTON.encode())
+    line = line_of(WRONG_BUTTON, "@usual_request")
+    expect(page.locator("#source-status")).to_contain_text(
+        f"line {line}: Parley cannot offer the button", timeout=PYTHON_START_MS
+    )
+    expect(page.locator("#warnings")).to_contain_text("The view what shows nothing")
+    expect(page.locator(".dg-arrow")).to_have_count(3)
+    write(page, WRONG_BUTTON.replace('["B"]', '["b"]').replace("Grid(", "return Grid("))
+    expect(page.locator("#source-status")).to_contain_text("state=FINAL")

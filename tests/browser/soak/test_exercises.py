@@ -1,7 +1,9 @@
 """Exercises in two tabs, with an endless loop, and as a teacher changes them."""
 
+import pytest
 from playwright.sync_api import expect
 
+from protocols.exercises.worksheet import NAMES
 from tests.support.browser.exercises import (
     PASSED,
     check,
@@ -11,6 +13,7 @@ from tests.support.browser.exercises import (
     write_answer,
 )
 from tests.support.exercises.answers import ANSWERS
+from tests.support.variants import in_long_soak
 
 
 def test_two_tabs_keep_both_answers(python_page):
@@ -68,3 +71,16 @@ def test_an_endless_loop_names_its_line_and_the_next_answer_is_checked(python_pa
     expect(python_page.locator("#verdict")).to_contain_text("Look for an endless loop")
     expect(python_page.locator("#verdict")).not_to_contain_text("protocols/")
     assert check(python_page, ANSWERS["lamport-clock"].model) == PASSED
+
+
+@pytest.mark.parametrize("name", [NAMES[0], *in_long_soak(*NAMES[1:])])
+def test_the_model_answer_passes_and_both_wrong_ones_fail(python_page, name):
+    python_page.goto(f"/exercises/{name}/")
+    python_page.locator(".dg-node").first.wait_for()
+    for answer in (*ANSWERS[name].wrong, ANSWERS[name].model):
+        headline = check(python_page, answer)
+        if answer == ANSWERS[name].model:
+            assert headline == PASSED
+        else:
+            assert "break" in headline or "fails" in headline
+            expect(python_page.locator("#narration")).to_contain_text("Broken")

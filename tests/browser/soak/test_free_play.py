@@ -153,3 +153,28 @@ def test_a_full_link_offers_a_new_run(page: Page):
     expect(page.locator("#cut")).to_be_hidden()
     expect(page.locator("#place")).to_contain_text("running")
     assert changes(page) == []
+
+
+def test_a_run_pauses_after_five_minutes_without_an_action_unless_it_waits(page: Page):
+    place, notice = page.locator("#place"), page.locator("#cut[role=status]")
+    page.clock.install()
+    page.goto(RAFT)
+    expect(place).to_contain_text("running")
+    for button in ("#play", "#usual-request"):
+        page.clock.fast_forward("04:00")
+        expect(place).to_contain_text("running")
+        page.clock.fast_forward("01:00")
+        expect(place).to_contain_text("paused")
+        expect(notice).to_be_visible()
+        expect(notice).to_have_text(
+            "The run is paused after five minutes without an action. Press Play to continue."
+        )
+        page.locator(button).click()
+        expect(place).to_contain_text("running")
+        expect(notice).to_be_hidden()
+
+    play(page, "/byzantine-generals/?live=1")
+    expect(place).to_contain_text("waiting")
+    page.clock.fast_forward("05:00")
+    expect(place).to_contain_text("waiting")
+    expect(notice).to_be_hidden()

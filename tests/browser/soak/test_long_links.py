@@ -7,6 +7,7 @@ from random import Random
 import pytest
 from playwright.sync_api import Page, expect
 
+from protocols.run import short_version_at
 from tests.support.browser.live import reach_tick, tick
 from tests.support.browser.stage import Stage, promised
 from tests.support.library.long_play import free_play
@@ -128,3 +129,18 @@ def test_the_compare_page_loads_a_long_link_as_the_playhead_moves(page: Page):
     expect(page.locator("#to-end")).to_be_enabled()
     page.goto("/compare/raft/nakamoto/?accident=none&live=1&until=1000000#t=400")
     expect(place).to_have_text(re.compile(r"^Tick (39\d|400) of"))
+
+
+def test_scrubbing_back_to_an_old_harm_shows_its_short_version(page: Page):
+    link = "bully/?checks=1&newcomers=2&live=1&net=6&until=1001&do=crash:2@20"
+    run = promised(link)
+    counts = (count for count in range(900, 1_500) if short_version_at(run, count))
+    count = next(one for one in counts if short_version_at(run, one).events)
+    stage = Stage(page)
+    page.set_viewport_size({"width": 1000, "height": 500})  # so that the whole story does not fit
+    page.goto(f"/{link}#e={len(run.events)}")
+    stage.until(lambda: '"omits_short"' in json.dumps(stage.traces()))
+    page.locator("#scrubber").fill(str(count))
+    expect(page.locator(".dg-short")).to_be_visible()
+    (answer,) = (one["short"] for one in stage.traces() if "short" in one)
+    assert answer["short"]["events"] == list(short_version_at(run, count).events)

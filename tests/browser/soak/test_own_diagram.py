@@ -138,3 +138,22 @@ def test_an_incident_is_told_in_steps_without_python(person, accessible):
             phone.get_by_role("button", name="Next", exact=True).press("Enter")
     expect(phone.locator(".od-name")).to_have_text(["Redis", "Billing", "Card"])
     accessible(phone)
+
+
+def test_a_finger_draws_and_moves(person):
+    page = person(viewport=PHONE, has_touch=True)
+    drawing = Drawing(page).open("/diagram/?n=3&cut=0-0-0")
+    drawing.swipe(("A", 4), ("C", 2))
+    drawing.after(lambda: page.touchscreen.tap(*drawing.point(("C", 1))))
+    expect(drawing.event("c")).to_have_attribute(*labelled("clock 2, vector clock (1, 0, 2)"))
+    drawing.swipe(("C", 1), ("C", 7))
+    expect(drawing.event("c")).to_have_attribute(*labelled("C has a local event"))
+    drawing.swipe(("C", 2.5), ("C", 6))
+    expect(drawing.headline).to_contain_text("Inconsistent")
+
+
+def test_an_embed_shows_the_diagram_and_may_allow_changes(page):
+    drawing = Drawing(page).open(f"/embed/{EXAMPLE}#faults=1")
+    expect(drawing.headline).to_have_text(INCONSISTENT)
+    drawing.after(page.get_by_role("button", name="Move the cut below g").click)
+    expect(drawing.headline).to_contain_text("The cut is consistent")

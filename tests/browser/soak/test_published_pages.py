@@ -13,6 +13,7 @@ from tests.support.browser.published_folder import asked_for_python, expect_step
 from tests.support.browser.share import drop
 from tests.support.browser.stage import Stage
 from tests.support.browser.tours import LESSON, expect_moment, predict
+from tests.support.chromium import PYTHON_START_MS
 from tests.support.serving import ROOT
 from tests.support.variants import in_long_soak
 
@@ -88,3 +89,14 @@ def test_the_editor_keeps_an_early_click_and_compares_an_edit(folder_page, folde
     expect(page.locator("#source-status")).to_contain_text("The edit changes this run")
     expect(stage.scrubber).to_have_attribute("max", edited)
     expect(page.locator("iframe")).to_have_count(1)
+
+
+def test_an_example_of_the_guide_runs_and_opens_in_the_editor(folder_page, folder):
+    page = folder_page
+    page.goto("write/")
+    example = page.locator(".example").first
+    example.get_by_role("button", name="Run").click()
+    expect(example.locator("img:visible")).to_be_visible(timeout=PYTHON_START_MS)
+    page.goto(example.get_by_role("link").get_attribute("href"))
+    wait_for_run(page)
+    assert page.url.startswith(f"{folder.url}new/")

@@ -8,6 +8,10 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, expect
 
+from playground.features.pages.catalogue.published_search import search_file
+from playground.features.pages.catalogue.search import search
+from playground.features.pages.catalogue.search_index import Index
+from playground.features.pages.tour_list import tour_cards
 from protocols import catalogue, describe, parse
 from tests.support.browser.live import pause, reach_tick, tick
 from tests.support.browser.published_folder import PYTHON, asked_for_python, hold_python
@@ -15,6 +19,7 @@ from tests.support.browser.raft_lecture import give_raft_lecture
 from tests.support.browser.stage import Stage, choose, promised
 from tests.support.library.long_play import free_play
 from tests.support.published import FileServer, Handler
+from tests.support.questions import QUESTIONS
 
 WATCH_TICKS = """() => {
     window.ticks = [];
@@ -22,6 +27,7 @@ WATCH_TICKS = """() => {
     const changes = { childList: true, characterData: true, subtree: true };
     new MutationObserver(note).observe(place, changes);
 }"""
+QUERIES = ("raft", "2pc vs. 3pc", "How does Raft work?", "dubble charge", "the of", "日本")
 
 
 @pytest.mark.long_soak
@@ -211,3 +217,33 @@ def test_a_published_embed_links_to_its_challenge(folder_page):
     with page.context.expect_page() as opened:
         page.get_by_role("link", name="Open the challenge").click()
     expect(opened.value.locator("#challenge")).to_be_visible()
+
+
+def results_of(page: Page, query: str) -> dict[str, list[str]]:
+    """Searches, and gives the titles in each section, in the page's order."""
+    page.locator("#query").fill(query)
+    page.keyboard.press("Enter")
+    expect(page.locator("#announcement")).to_contain_text(f"“{query}”")
+    read = "found => found.map(s => [s.id, [...s.querySelectorAll('h3')].map(h => h.textContent)])"
+    return dict(page.locator(".found").evaluate_all(read))
+
+
+def test_the_folder_shows_the_results_in_the_servers_sections(folder_page: Page):
+    # The shared folder has further protocols and tours, which change the weights.
+    tours = list(tour_cards().values())
+    index, exported = Index(map(describe, catalogue()), tours), search_file(tours)
+    folder_page.route("**/search.json", lambda route: route.fulfill(body=exported))
+    folder_page.goto("")
+    for query in (*QUERIES, *(asked["question"] for asked in QUESTIONS[::10])):
+        found = search(index, query)
+        sections = [
+            ("found-tours", [tour.title for tour in found.tours]),
+            ("found-protocols", [about["title"] for about in found.protocols]),
+        ]
+        scenarios = ("scenarios", [preset["title"] for _, preset in found.scenarios[:48]])
+        sections.insert(0 if found.is_answer else 2, scenarios)
+        expected = [("no-fit", [])] if found.free_play else []
+        expected += [(section, titles) for section, titles in sections if titles]
+        assert list(results_of(folder_page, query).items()) == (expected or [("nothing", [])]), (
+            query
+        )

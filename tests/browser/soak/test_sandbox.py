@@ -293,3 +293,8 @@ def test_a_download_that_a_filter_replaces_is_named_and_tried_again(sandbox, nam
     assert name.partition("*")[0] in sentence and "was changed" in sentence
     sandbox.unroute(f"**/{name}")
     assert "description" in load(sandbox, source_of(TEMPLATE))
+
+
+def test_python_starts_without_storage(page):
+    page.add_init_script("indexedDB.open = () => { throw new DOMException('blocked'); }")
+    assert "description" in load(without_editor(page), source_of(TEMPLATE))

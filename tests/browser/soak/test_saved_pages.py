@@ -155,3 +155,9 @@ def test_an_embed_starts_python_only_for_a_fault(reader):
     expect(page.locator("#clear-faults")).to_be_enabled(timeout=PYTHON_START_MS)
     page.locator("#clear-faults").click()
     shows(page, COMMIT)
+
+
+def test_with_python_free_play_takes_requests(reader):
+    page = reader(page_of(describe("raft")["free_play"] + "#e=60", changes=True))
+    page.locator("#usual-request").click()
+    expect(Stage(page).rows()).to_have_count(1, timeout=PYTHON_START_MS)

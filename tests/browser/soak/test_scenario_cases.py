@@ -8,7 +8,10 @@ from playwright.sync_api import Page, expect
 import protocols
 from protocols import describe
 from tests.support.browser.saved_pages import preset_link
-from tests.support.browser.stage import Stage, promised
+from tests.support.browser.stage import Stage, promised, unfold
+from tests.support.chromium import PYTHON_START_MS
+
+LOYAL = "byzantine-generals/?n=4&m=1&order=attack&seed=1"
 
 
 def test_a_request_lists_nodes_by_their_titles(stage):
@@ -82,3 +85,56 @@ def test_a_suggestion_can_replay_the_run_with_other_parameters(page):
     page.get_by_role("button", name="One of only three generals lies").click()
     expect(page.locator(".dg-node")).to_have_count(3)
     expect(page.locator("#narration")).to_contain_text("Broken", timeout=30_000)
+
+
+def test_a_preset_opens_beside_its_sibling(page: Page):
+    page.goto("/two-generals/")
+    page.locator("#scenario-open").click()
+    page.locator('#presets [data-preset="five-last-lost"]').click()
+    expect(page.locator(".dg-ghost")).to_have_count(1)
+    unfold(page, "#differences")
+    rows = page.locator(".views li")
+    expect(rows.filter(has_text="General A")).to_contain_text("no difference")
+    expect(rows.filter(has_text="General B")).to_contain_text("none up to tick")
+    rows.get_by_role("button", name="General A").press("Enter")
+    expect(page.locator("#situation")).to_have_text("General A sees exactly the same in both runs.")
+    page.get_by_role("button", name="Back to the whole run").click()
+    page.locator("#scenario-open").click()
+    page.locator('#presets [data-preset="nothing-lost"]').click()
+    expect(page.locator(".versions")).to_have_count(0)
+    expect(page.locator("#differences")).to_be_hidden()
+
+
+def test_a_second_run_that_is_none_is_refused(page: Page):
+    page.goto(f"/{LOYAL}#vs=n=4%26do=drop:9~9.Nothing")
+    expect(page.locator("#toasts")).to_contain_text("The run to compare with could not be loaded.")
+    expect(page.locator("#differences")).to_be_hidden()
+    expect(page.locator("#scrubber")).to_have_attribute("max", "36")
+
+
+def enter(page: Page, field: str, text: str) -> None:
+    page.locator(field).fill(text)
+    page.locator(field).press("Enter")
+
+
+def test_a_bank_pays_a_typed_amount(page: Page):
+    stage = Stage(page).open("/chandy-lamport/?coins=10-3-0#e=3")
+    stage.head("1").click()
+    page.get_by_role("button", name="Send money…", exact=True).click()
+    expect(page.get_by_label("amount")).to_have_value("1")
+    stage.after(lambda: enter(page, "[name=amount]", "3"))
+    assert stage.changes() == ["request:1:pay:to=0,amount=3@1"]
+
+
+def test_the_editors_form_takes_a_given_state(python_page):
+    page = python_page
+    page.goto("/raft/edit/?n=5")
+    expect(page.locator("#source-status")).to_contain_text("No errors", timeout=PYTHON_START_MS)
+    page.locator("#parameters-open").click()
+    enter(page, "#p-logs", "21 1")
+    expect(page.locator(".row-refusal")).to_contain_text("fall from 2 to 1")
+    enter(page, "#p-logs", "111 11222 1123")
+    expect(page.locator("#p-n")).to_have_value("3")
+    enter(page, "#p-n", "4")
+    expect(page.locator(".row-refusal")).to_contain_text("follows from “Initial logs”")
+    expect(page.locator("#p-n")).to_have_value("3")

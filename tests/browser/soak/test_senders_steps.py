@@ -1,5 +1,6 @@
 """A sender's own steps: many notes on a small phone, and quick choices in their editor."""
 
+import re
 from collections import Counter
 from random import Random
 
@@ -69,3 +70,17 @@ def test_random_quick_choices_end_in_the_picture_that_the_link_draws(page, perso
     reader.goto(page.url)
     expect(reader.locator("#watch-card")).to_contain_text("Mine")
     Stage(reader).until(lambda: drawn_messages(reader) == drawn_messages(page))
+
+
+def test_each_entry_of_the_history_keeps_its_whole_fragment(page):
+    run = "/raft/?n=3&t=12&h=5&logs=empty&seed=1&until=40&do=crash:s1@20"
+    stage = Stage(page).open(f"{run}#title=Ann&note=20:from+Ann")
+    best = stage.at()
+    page.goto(f"{run}#sees=s2&title=Bo&e=15&vs=n=3%26until=40")
+    expect(page).to_have_url(re.compile(r"#sees=s2&title=Bo&e=15&b=\w+&vs="))
+    page.go_back()
+    expect(page.locator("#account-title")).to_have_text("Ann")
+    expect(stage.scrubber).to_have_value(str(best))
+    page.evaluate("location.hash = 'diagram'")  # a link within the page changes nothing
+    stage.seek(5)
+    expect(page).to_have_url(re.compile(r"#title=Ann&note=20:from\+Ann&e=5&b=\w+$"))

@@ -20,6 +20,7 @@ SEARCH_MS = 40_000
 """milliseconds to wait for a search on a busy machine"""
 TWIN = "do=twin:s2:s1/s3@30"
 S1_LEADS = "/raft/?n=3&until=400&do=fire:s1.election@2"
+ALL_CRASH = "tendermint/?" + "&".join(f"do=crash:{node}@2" for node in range(4))
 
 
 @pytest.fixture
@@ -155,3 +156,27 @@ def test_the_map_does_not_call_a_crashed_leader_a_follower(page: Page):
     expect(server).to_have_accessible_name("S1, down, since tick 10")
     server.click()
     expect(page.locator("#node")).to_contain_text("Persisted: log, term, voted for.")
+
+
+def test_a_panel_disables_ignored_requests_and_offers_a_choice_that_works(page: Page):
+    stage = free_play_at(page, "raft-membership", 25)
+    leader = page.locator(".dg-node").filter(has_text="leader").get_attribute("data-id")
+    stage.seize("s1" if leader != "s1" else "s2")
+    request = stage.menu.get_by_role("button", name="Add a server")
+    expect(request).to_be_disabled()
+    expect(request).to_contain_text("is not the leader.")
+    page.keyboard.press("Escape")
+    stage.seize(leader)
+    stage.action("request-add").click()
+    expect(stage.menu.get_by_label("server")).to_have_value("s4")
+
+
+def test_termination_is_not_judged_once_every_node_is_down(page: Page):
+    stage = Stage(page).open(f"/{ALL_CRASH}")
+    card = page.locator("#properties .property", has_text="Termination")
+    stage.seek(len(promised(ALL_CRASH).events))
+    page.locator("#properties-fold > summary").click()
+    expect(card.locator(".verdict")).to_have_text("not judged")
+    expect(card).to_contain_text("No honest node is running.")
+    stage.seek(1)
+    expect(card.locator(".verdict")).to_have_text("not yet")

@@ -81,6 +81,7 @@ LABEL = """(button) => {
     const lines = new Set([...range.getClientRects()].map(({ top }) => top)).size;
     return [lines, Math.min(label.left - box.left, box.right - label.right)];
 }"""
+LONG = "payments/?dates=4&keys=0&do=drop:gateway~client.Answer"
 
 
 def use_other_font(page: Page) -> None:
@@ -293,3 +294,42 @@ def test_the_diagram_and_the_controls_have_room(person: Callable[..., Page], lin
     page.mouse.wheel(0, 1000)
     expect(page.locator("#speed")).to_be_in_viewport(ratio=WHOLE)
     choose(page, "#replay")  # last, because a new situation may change the page's height
+
+
+def test_a_partition_has_a_label_that_covers_no_node(page: Page):
+    Stage(page).open("/raft/?n=5&seed=1&until=30&do=cut:s1,s2/s3,s4,s5@1")
+    page.keyboard.press("m")
+    expect(page.locator(".mp-plate[data-kind]")).to_have_text("partition")
+    assert page.locator("#map").evaluate(FAULTS) == []
+
+
+def test_the_minimap_is_where_there_is_room(page: Page):
+    strip = page.locator(".dg-mini")
+    Stage(page).open(f"/{LONG}")
+    choose(page, "#view-minimap")
+    page.set_viewport_size({"width": 1024, "height": 800})
+    expect(strip).to_be_hidden()
+    page.set_viewport_size({"width": 1440, "height": 1000})
+    expect(strip).to_be_visible()
+    page.locator("#present-open").click()
+    expect(strip).to_be_hidden()
+    page.keyboard.press("Escape")
+    expect(strip).to_be_visible()
+
+
+def test_a_step_moves_the_ring_within_the_line_unless_each_event_has_its_own(stage: Stage):
+    page = stage.open(f"/{BLOCKED}").page
+    events = promised(BLOCKED).events
+    arrivals = [n for n, e in enumerate(events, 1) if e.at == 1 and e.kind == "message-delivered"]
+
+    def columns_and_lines() -> tuple[int, int]:
+        rings = []
+        for count in arrivals:
+            stage.seek(count)
+            ring = page.locator('.dg-ring[data-role="current"]').get_attribute("transform") or ""
+            rings.append(ring.split())
+        return len({x for x, _ in rings}), len({y for _, y in rings})
+
+    assert columns_and_lines() == (3, 1)
+    choose(page, "#rows")
+    assert columns_and_lines() == (3, 3)

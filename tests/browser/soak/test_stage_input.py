@@ -19,7 +19,7 @@ LOYAL = "byzantine-generals/?n=4&m=1&order=attack&seed=1"
 TURNED = "traitor:2:always_retreat"
 LOST = "drop:3~1.Order"
 BROKEN = f"{LOYAL}&do={LOST}&do={TURNED}"
-AGREEMENT, VALIDITY = (one.title for one in protocols.get("byzantine-generals").properties[:2])
+AGREEMENT = protocols.get("byzantine-generals").properties[0].title
 SENTENCE = situation_of(BROKEN)["text"]
 WIDE = {"viewport": {"width": 1440, "height": 900}, "reduced_motion": "reduce"}
 STILL = {"reduced_motion": "reduce"}
@@ -235,3 +235,22 @@ def test_two_clicks_leave_a_prepared_run_unchanged(page: Page) -> None:
     stage.head("1").click()
     expect(page.locator("#selected-title")).to_have_text("Person 1")
     assert "request" not in page.url
+
+
+def drag(page: Page, start: Point, *ways: Point) -> None:
+    page.mouse.move(*start)
+    page.mouse.down()
+    for x, y in ways:
+        page.mouse.move(x, y, steps=4)
+
+
+def test_the_end_of_the_chosen_arrow_moves_up_as_well(opened: Callable[..., Stage]):
+    stage = opened(BULLY)
+    in_flight(stage)
+    stage.grasp(HEAD, 0.6)
+    grip = stage.page.locator(".dg-grip")
+    x, y = middle(grip)
+    drag(stage.page, (x, y), (x, y - 20), (x, y - 60))
+    expect(said(stage)).to_have_text(re.compile(r"^arrives at tick \d \(−\d\)"))
+    stage.after(stage.page.mouse.up)
+    assert any(one.startswith(f"deliver:{HEAD}@") for one in stage.changes())

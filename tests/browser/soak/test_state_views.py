@@ -161,3 +161,16 @@ def test_the_first_tap_on_a_block_shows_its_votes_and_the_second_selects(person)
     expect(page.locator("#sheet-close")).to_be_hidden()
     leader.tap()
     expect(page.locator("#sheet-close")).to_be_visible()
+
+
+def test_a_list_marks_what_came_last_on_a_phone_too(
+    stage: Stage, accessible: Callable[[Page], None]
+):
+    stage.page.set_viewport_size({"width": 390, "height": 844})
+    stage.open("/durable-execution/")
+    stage.seek(last_change(stage, "payment", "known") + 1)
+    stage.seize("payment")
+    expect(shape(stage, "known").locator("li")).to_have_text("order-1/ProcessPaymentnewest")
+    wide = stage.page.evaluate("document.documentElement.scrollWidth - window.innerWidth")
+    assert wide <= 0, f"the page is {wide} px wider than the screen"
+    accessible(stage.page)

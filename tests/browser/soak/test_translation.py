@@ -90,3 +90,10 @@ def test_a_text_changes_whatever_code_wrote_it_last(page: Page):
     page.evaluate(TRANSLATOR)
     shown = page.evaluate(WRITE_IN_TURN)
     assert shown == "«one» «two»old «two»new «one» «one» «one»«more» «one»  «one»"
+
+
+def test_a_tour_stays_translated(page: Page):
+    stage = Stage(page).open("/learn/raft-election/2")
+    translate(stage)
+    play(stage, 6)
+    assert not fallbacks(stage), "\n".join(fallbacks(stage))
