@@ -27,6 +27,7 @@ from xdist.workermanage import WorkerController
 
 from tests.support.affected_tests import BROWSER, Choice, choose, protocol_of_test_file, read_texts
 from tests.support.changed_files import changed_files
+from tests.support.seeds import seeded
 from tests.support.variants import SAMPLE, SLUGS
 
 ROOT = Path(__file__).parents[2]
@@ -240,12 +241,10 @@ def soak_ranks(items: list[pytest.Function], choice: Choice) -> dict[pytest.Func
 
 
 def check_ranks(items: list[pytest.Function]) -> dict[pytest.Function, int]:
-    """At the end, a slow file would keep one process busy while the others wait."""
-    slow_files = {item.path for item in items if item.get_closest_marker("slow")}
-    return {
-        item: 0 if name_of(item.path).startswith(BROWSER) else 1 if item.path in slow_files else 2
-        for item in items
-    }
+    """At the end, a slow group would keep one process busy while the others wait."""
+    slow_groups = {group_of(item) for item in items if item.get_closest_marker("slow")}
+    ranks = {group: 0 if group.startswith(BROWSER) else 1 for group in slow_groups}
+    return {item: ranks.get(group_of(item), 2) for item in items}
 
 
 @pytest.hookimpl(wrapper=True)
@@ -257,7 +256,9 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Func
     yield
     is_soak = config.option.suite == "soak"
     ranks = soak_ranks(items, config.stash[CHOICE]) if is_soak else check_ranks(items)
-    items.sort(key=ranks.__getitem__)  # within a rank, the order stays that of the seed
+    # Each group gets a place by the seed. By its first test, a large group would always come early.
+    places = {group: seeded(group).random() for group in set(map(group_of, items))}
+    items.sort(key=lambda item: (ranks[item], places[group_of(item)]))
     for item in items:
         # xdist runs a group as a whole, so in the soak a group must not span two ranks.
         rank = f" {ranks[item]:d}" if is_soak else ""
