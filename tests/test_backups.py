@@ -124,6 +124,7 @@ def test_a_cut_or_wrong_file_is_refused(operator: Operator):
     assert operator.links() == ["first", "second"]
 
 
+@pytest.mark.soak
 def test_a_failed_backup_keeps_the_earlier_one(operator: Operator):
     earlier, files = operator.backup.read_bytes(), set(operator.folder.iterdir())
     operator.sql("DROP TABLE playground_room")
@@ -169,6 +170,7 @@ def test_a_dump_made_by_the_manual_of_an_earlier_release_is_restored(operator: O
     assert operator.links() == ["first", "second"]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("operator", ["DATABASE_URL"], indirect=True)
 def test_a_backup_of_links_only_adds_the_missing_ones(operator: Operator):
     operator.shell(operator.command("backup").replace(" backup ", " backup-links ", 1))

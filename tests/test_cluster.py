@@ -76,6 +76,7 @@ def cluster(statics: Path) -> Iterator[Cluster]:
     shutil.rmtree(made.folder, ignore_errors=True)
 
 
+@pytest.mark.soak
 async def test_a_room_outlives_its_workers_and_nothing_outlives_the_cluster(cluster: Cluster):
     front, *workers = cluster.addresses()
     assert all(map(up, workers))

@@ -93,6 +93,7 @@ def test_containers_that_start_together_share_the_tables(statics: Path):
         postgres.start()
 
 
+@pytest.mark.soak
 def test_a_server_is_not_ready_without_its_tables(statics: Path, tmp_path: Path):
     url = f"sqlite:///{tmp_path}/empty.sqlite3"
     site = ForkedSite(statics, tmp_path / "log", DATABASE_URL=url)
@@ -108,6 +109,7 @@ def test_a_server_is_not_ready_without_its_tables(statics: Path, tmp_path: Path)
         site.stop()
 
 
+@pytest.mark.soak
 def test_a_wrong_port_gets_a_sentence(statics: Path, tmp_path: Path):
     env = environment(statics, PORT="http", DATABASE_URL=f"sqlite:///{tmp_path}/none")
     tried = subprocess.run(

@@ -85,7 +85,7 @@ def test_the_full_check_names_missing_programs_before_it_installs_anything(clone
     assert not (clone / ".venv").exists()
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_test_without_its_program_fails_and_the_last_line_names_it(bare: Path):
     command = [sys.executable, "-m", "pytest", "-k", "redis", "test_cancellation.py"]
     folder, env = ROOT / "tests/playground/features/rooms/live", {"PATH": str(bare)}

@@ -309,7 +309,7 @@ def test_the_folder_of_the_browser_gives_its_tests_although_none_is_short():
     assert "test_other_browsers.py::" not in tests
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("line", "protocols_run", "has_fuzzer"),
     [
@@ -326,7 +326,7 @@ def test_each_suite_has_its_cases(line: str, protocols_run: set, has_fuzzer: boo
     assert ("test_history_fuzzing.py::" in tests) == has_fuzzer
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_case_that_is_named_runs_whatever_its_markers():
     case = "tests/library/test_campaigns.py::test_rolling_restarts[bully]"
     assert case in collected(case)

@@ -107,7 +107,7 @@ def test_a_send_before_its_write_is_named(name, write, words):
     assert words in results(name, late)[-1].explanation
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("name", MODEL_WRITTEN)
 def test_model_written_answers_get_the_right_verdict(name):
     for answer in MODEL_WRITTEN[name]:

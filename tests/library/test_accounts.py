@@ -226,6 +226,7 @@ def test_signed_generals_blame_their_rounds_and_not_their_number():
     assert player.causes.endswith("With 2 rounds, the protocol tolerates only 1 traitor.")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("slug", ["raft", "two-phase-commit", *in_long_soak("bully", "pbft")])
 def test_early_timeouts_among_random_faults_stay_in_every_replay(slug):
     overlaps = 0

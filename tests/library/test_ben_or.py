@@ -178,7 +178,7 @@ def test_the_liar_needs_a_protocol_that_does_not_expect_one():
 # --- Lies ----------------------------------------------------------------------------------
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("strategy", protocols.get(SLUG).strategies())
 def test_one_liar_among_six_never_splits_them_and_never_makes_them_wait_for_ever(strategy):
     for seed, ones in product(range(4), (0, 3)):

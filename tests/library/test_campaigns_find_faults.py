@@ -40,6 +40,7 @@ def no_shared_steps(monkeypatch):
     monkeypatch.setattr(state_machine, "_machines", {})
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("slug", "change", "campaign", "seed", "kinds"),
     [

@@ -99,7 +99,7 @@ def busy(rng, fifo):
     return ran(SLUG, f"n={n}&net=1-12&seed={seed}&fifo={fifo}&{'&'.join(asked)}")
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_in_order_every_snapshot_adds_up_and_without_order_most_do_not():
     rng, wrong = Random(1), 0
     for _ in range(50):

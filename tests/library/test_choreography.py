@@ -274,6 +274,7 @@ def random_runs(count):
         yield run("&".join(pairs))
 
 
+@pytest.mark.soak
 def test_mended_every_order_ends_well(scale):
     for one in random_runs(60 * scale):
         assert status(one)["at_most_once"] == "holds", one.scenario.text

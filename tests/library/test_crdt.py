@@ -104,7 +104,7 @@ ASKED = {
 }
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("data", ASKED)
 def test_whatever_happens_all_agree_once_the_network_is_whole(data):
     """Random losses, copies, delays, cuts, pauses and crashes, in any number."""

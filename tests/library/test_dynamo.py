@@ -261,6 +261,7 @@ def check_nothing_is_lost(one):
             assert covered == dots[version[:2]]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "numbers",
     [

@@ -286,7 +286,7 @@ def red(run):
 # --- Handlers ----------------------------------------------------------------------------------
 
 
-@pytest.mark.parametrize("slug", SLUGS)
+@pytest.mark.parametrize("slug", sampled(SLUGS))
 def test_every_event_is_told_in_a_plain_sentence(slug):
     for run in campaign(slug)[:40]:
         for event, text in zip(run.events, run.texts, strict=True):
@@ -295,14 +295,14 @@ def test_every_event_is_told_in_a_plain_sentence(slug):
             assert not unfilled, "a template that was not filled in"
 
 
-@pytest.mark.parametrize("slug", SLUGS)
+@pytest.mark.parametrize("slug", sampled(SLUGS))
 def test_every_send_says_why(slug):
     for run in campaign(slug)[:40]:
         for event in run.events:
             assert event.kind != "message-sent" or event.why or not has_part(slug, "reasons"), event
 
 
-@pytest.mark.parametrize("slug", SLUGS)
+@pytest.mark.parametrize("slug", sampled(SLUGS))
 def test_a_field_is_of_one_kind_for_ever(slug):
     """True equals 1 and () equals [] and {}: where a field mixed them, states would be confused."""
     kinds = defaultdict(set)

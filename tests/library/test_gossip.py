@@ -187,6 +187,7 @@ def test_the_operator_needs_a_place():
 # --- Whatever happens ----------------------------------------------------------------------------
 
 
+@pytest.mark.soak
 def test_knowledge_only_grows(scale):
     for number in range(20 * scale):
         one = protocols.Run(random_scenario(SLUG, seeded(f"grows {number}"))).finish()

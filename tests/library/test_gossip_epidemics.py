@@ -57,7 +57,7 @@ def agrees(mode, n, seeds, loss="0"):
     return abs(float(found.mean) - mean_rounds(n, mode, float(loss))) < 4 * error
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("n", [3, 16])
 @pytest.mark.parametrize("mode", ["push", "pull", "push-pull"])
 def test_rounds_until_everybody_knows(mode, n):

@@ -22,7 +22,7 @@ def test_free_play_and_its_views_last_an_hour(slug):
     assert hour.stopped_views == []
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_only_a_live_run_goes_on_beyond_the_limit_of_events():
     link = f"raft/?n=5&until={HOUR_TICKS}"
     end, events = end_of(f"{link}&live=1")

@@ -14,6 +14,7 @@ def drawn(player: Player) -> str:
     return str([news for _, news in lying.besides(player)])
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("slug", "query"),
     [

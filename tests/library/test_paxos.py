@@ -235,7 +235,7 @@ def test_a_proposer_stays_with_its_value():
     assert decisions(one)["p1"] == "x"
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_copies_losses_and_late_messages_are_inside_the_budget():
     for seed in range(30):
         lossy = f"proposers=3&acceptors=5&net=1-12&loss=0.2&wait=25&seed={seed}&{X}"

@@ -211,7 +211,7 @@ def test_whatever_the_primary_says_to_whom_the_honest_ones_agree(operations):
         assert len({*executed(one)[1:]} - {""}) == 1 and not red(one), one.scenario.text
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("seed", range(3))
 def test_one_traitor_and_a_bad_network_never_make_them_differ(seed):
     for traitor, strategy in product("0123", ("flip", "split", "random")):

@@ -87,7 +87,7 @@ def test_a_crashed_minority_is_no_hindrance_and_a_crashed_majority_is():
 # --- Split votes ---------------------------------------------------------------------------
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize(("t", "h", "count"), [(3, 1, 300), (12, 5, 250)])
 def test_two_live_servers_split_the_first_vote_once_in_k(t, h, count):
     """K = T + 1 ticks to draw from; a split where both draw the same, and only there."""

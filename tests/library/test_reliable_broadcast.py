@@ -112,7 +112,7 @@ def lies(rng):
     return "".join(f"&do=say:{name}:{rng.choice(WORDS)}" for name in names)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("seed", range(4))
 def test_all_or_none_whatever_it_says_and_whatever_comes_first(seed):
     rng, found = seeded(seed), set()

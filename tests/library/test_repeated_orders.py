@@ -62,7 +62,7 @@ def test_the_state_view_shows_only_the_current_order(slug):
         assert cells_at(run, placed_at + ticks) == cells_at(run, ticks)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("link", "message", "precaution"),
     [

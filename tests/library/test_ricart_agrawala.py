@@ -89,7 +89,7 @@ def test_who_asks_first_is_first_once_the_others_have_heard_of_it(at, found):
 # --- What it bears -------------------------------------------------------------------------
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("keep", [0, 1])
 @pytest.mark.parametrize("seed", range(3))
 def test_any_delay_any_order_any_copies_and_still_one_at_a_time(keep, seed):

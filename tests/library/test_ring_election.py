@@ -96,7 +96,7 @@ def test_both_ways_stays_below_its_bound_and_costs_what_the_table_says(n):
         assert election == SORTED_HS.get(n, election)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize(("n", "ends"), [(3, (23, 23)), (4, (28, 32)), (5, (49, 55))])
 def test_both_ways_over_all_rings(n, ends):
     costs = [
@@ -243,7 +243,7 @@ def test_a_partition_leads_to_a_leader_on_each_side():
     assert player.way_out().wait(25).word == ""
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("query", ["skip=7", "skip=0", f"algorithm={HS}"])
 def test_elections_that_overlap_end_with_the_highest_node(query):
     requests = [

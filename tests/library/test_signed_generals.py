@@ -350,7 +350,7 @@ def test_no_two_traitors_break_anything_under_sm_2(traitors):
 ASKS = [[f"request:{i}:show_again@{at}"] for i in "123" for at in (3, 6, 10, 12)]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("traitors", ["03", "23"])
 def test_not_even_by_showing_late(traitors):
     assert reds_among(4, 2, traitors, asks=ASKS, count=200) == set()

@@ -82,6 +82,7 @@ def test_a_dead_member_is_soon_found(scale):
     assert abs(sum(found) / runs - 1 / p) <= 4 * sqrt(1 - p) / p / sqrt(runs)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("k", [1, 3])
 def test_how_often_somebody_is_suspected_who_is_well(k, scale):
     """(1 - q²)(1 - q⁴)ᵏ, where a share q of the messages arrives."""

@@ -40,13 +40,13 @@ def test_with_generations_and_fencing_the_resource_accepts_nothing_out_of_order(
     assert broken > 0  # it is fencing that does it, not the absence of mishaps
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_without_fencing_the_same_mishaps_do_break_the_order():
     runs = (run(mishaps(number).replace("fencing=1", "fencing=0")) for number in range(40))
     assert any(status(one)["in_order"] == "violated" for one in runs)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_one_crash_at_any_tick_is_borne_where_nobody_is_impatient():
     """The budget of regeneration: two rounds between one timeout and the next."""
     calm = f"{WHOLE}&stagger=31&until=300"

@@ -317,7 +317,7 @@ def test_agreement_is_judged_for_each_transaction():
     )
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("presume", [0, 1])
 def test_no_loss_or_crash_breaks_agreement_among_many_transactions(presume):
     requests = [f"request:c:begin@{tick}" for tick in range(5, 120, 5)]

@@ -64,6 +64,7 @@ def test_the_bug_and_the_quorums_stand_at_their_steps():
     assert not rings(picture)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "write", [pictures.svg, pictures.slide_svg, pictures.mermaid, partial(pictures.text, width=200)]
 )

@@ -87,6 +87,7 @@ def test_a_title_and_a_note_stay_text_in_svg(write):
     assert read_notes(elements(picture, "metadata")[0].text).title == TITLE
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("write", [pictures.svg, pictures.slide_svg, pictures.storyboard_svg])
 def test_the_longest_title_and_the_most_notes_are_legible(write):
     notes = "".join(f"&note={tick}:{'Wide+words' * 20}" for tick in range(10, 70, 3))

@@ -59,7 +59,7 @@ def test_the_other_formats_have_both_copies():
     assert "S2' talks only to S3." in plain_letters(pictures.text(run))
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_the_renderers_accept_a_twin():
     run, options = run_of(LATE), PictureOptions(ticks=(20, 20))
     assert set(pictures.svg(run, options)) <= {*character_widths(False), "\n"}

@@ -171,6 +171,7 @@ def campaign(site: Site, frames: list[str | bytes], links: list[tuple[str, bytes
     assert len(frames) / 2 < refused < len(frames), "neither all nonsense nor all sense"
 
 
+@pytest.mark.soak
 def test_strangers_get_clear_answers(site: Site) -> None:
     campaign(site, drawn(FRAMES, 300), drawn(st.tuples(PATHS, QUERIES), 300))
 

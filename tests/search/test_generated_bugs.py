@@ -52,7 +52,7 @@ def test_a_link_does_not_confirm_another_claim():
     assert not is_confirmed(EXAM_QUESTION._replace(witness=two_crashes))
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("slug", "change"),
     sampled([("paxos", EXAM_QUESTION.change), ("three-phase-commit", KEEPS_TIMER)]),

@@ -21,7 +21,7 @@ def test_the_smallest_run_is_as_the_table_says(bug):
     assert real(came.found)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("bug", BUGS, ids=lambda bug: bug.name)
 def test_without_the_bug_nothing_is_found(bug):
     scenario = parse(bug.twin) if bug.twin else parse(bug.text).mended()

@@ -17,6 +17,7 @@ from protocols.search.untimed.inputs import Inputs
 from protocols.search.untimed.moves import Moves
 from protocols.search.untimed.run import UntimedRun
 from protocols.search.untimed.to_scenario import to_scenario
+from tests.support.variants import sampled
 
 
 def is_untimed(scenario, faults=None):
@@ -50,7 +51,9 @@ def simulated(scenario, run, allowance):
     return simulation.live.world
 
 
-@pytest.mark.parametrize("slug", [slug for slug in catalogue() if is_untimed(free_play(slug))])
+@pytest.mark.parametrize(
+    "slug", sampled([slug for slug in catalogue() if is_untimed(free_play(slug))])
+)
 def test_the_simulation_ends_in_the_same_states(slug):
     scenario = free_play(slug)
     allowance = allowance_of(scenario.protocol, None, is_beyond=False)

@@ -146,7 +146,7 @@ def samples_unlike_their_cells(view):
                 yield words
 
 
-@each_protocol
+@sampled_protocols
 def test_free_play_shows_the_rows_of_its_first_view_from_the_start(slug):
     player = Player(slug)
     player.wait(20).request()
@@ -166,7 +166,7 @@ def test_free_play_shows_the_rows_of_its_first_view_from_the_start(slug):
     assert_readable(player.run, len(player.run.events) - 1)
 
 
-@each_protocol
+@sampled_protocols
 def test_the_views_of_free_play_fit_with_a_twin_and_a_crash(slug):
     player = Player(slug).wait(10)
     first, twin, *others = player.run.machine.places
@@ -207,7 +207,7 @@ def test_a_view_is_the_same_whether_or_not_later_events_are_known(slug, scale):
         assert_readable(run, count - 1)
 
 
-@each_protocol
+@sampled_protocols
 def test_a_view_that_skips_events_shows_what_a_new_call_returns(slug, scale):
     for scenario in scenarios(slug, count=2 * scale):
         run = begun(scenario)

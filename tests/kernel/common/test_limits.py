@@ -250,7 +250,7 @@ HOSTILE = [
 ]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("query", HOSTILE, ids=[query[:40] for query in HOSTILE])
 def test_a_hostile_scenario_ends_in_bounded_time_and_memory(query):
     began = time.process_time()

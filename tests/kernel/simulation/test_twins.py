@@ -150,7 +150,7 @@ def test_a_wrong_twin_is_refused_with_the_reason(text, said):
         parse(text)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("toy", SHELF)
 def test_the_events_add_up_and_keep_to_the_sides(toy):
     for number in range(30):

@@ -75,7 +75,7 @@ def test_the_script_names_the_command_for_an_address(tmp_path: Path, action: str
     assert not list(tmp_path.iterdir())
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("url", "name"), [("sqlite:///docker", "docker"), ("sqlite:///{}/a:b@c%20d?x", "a:b@c d")]
 )

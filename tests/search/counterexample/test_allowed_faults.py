@@ -86,6 +86,7 @@ def test_three_phase_commit_is_not_blamed_for_early_timers():
     assert (came.verdict, came.found) == ("gave up", None)
 
 
+@pytest.mark.soak
 def test_no_method_blames_chain_replication_for_an_early_timer():
     setting = setting_for(parse("chain-replication/?net=2"))
     assert not explore(setting.scenario, setting.faults, states_max=3_000).found

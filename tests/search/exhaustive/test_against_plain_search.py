@@ -15,7 +15,7 @@ WANT = "do=request:0:want@0&do=request:1:want@0"
 PROPOSE = "do=request:p1:propose:value=x@0&do=request:p2:propose:value=y@0"
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("text", "faults", "timeouts"),
     [

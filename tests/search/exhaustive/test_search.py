@@ -89,7 +89,7 @@ class TestWords:
             given_up = explore(scenario, properties=names, **bounds)
             assert (given_up.verdict, given_up.bound) == ("gave up", said)
 
-    @pytest.mark.slow
+    @pytest.mark.soak
     def test_what_tries_for_ever_is_searched_by_timeouts(self):
         """Else it would never come to the first fault."""
         vote = parse("raft/?n=3&mutation=forgets-vote")

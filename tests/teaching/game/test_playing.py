@@ -135,6 +135,7 @@ def test_masked_nobody_can_tell_who_would_lie(text: str):
     ]
 
 
+@pytest.mark.soak
 @settings(max_examples=15)
 @given(st.sampled_from([GENERALS, DEEP, f"{GENERALS}&net=3"]), st.integers(0, 10_000))
 def test_masked_a_lie_and_a_silence_look_like_the_truth(text: str, seed: int):

@@ -44,6 +44,7 @@ def with_solution(rng, rows, answers_at):
     return [[*row[:at], cell, *row[at + is_replaced :]] for row, cell in column]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("seed", range(3))
 def test_a_solution_in_any_other_column_under_any_heading_earns_no_mark(check, seed):
     rng, statuses = seeded(seed), Counter()

@@ -41,6 +41,7 @@ def result(scenario: str) -> str:
     return text
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "page", ["", CHANGED, "compare/raft/paxos/", "challenges/", "glossary/", "privacy/", "join/"]
 )

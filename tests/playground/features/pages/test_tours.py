@@ -34,7 +34,7 @@ def test_every_file_is_offered(web: Client) -> None:
     assert all(f'href="/learn/{name}/1"' in page for name in names)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("name", TOURS)
 def test_a_card_says_what_the_lesson_says(name: str) -> None:
     lesson = read_lesson(tour_markdown(name))["lesson"]

@@ -135,6 +135,7 @@ async def test_only_the_host_learns_how_many_are_lost(site: Site):
         await host.until(lambda: host.crowd["lost"] == 0)
 
 
+@pytest.mark.soak
 async def test_two_workers_and_a_restart_keep_the_lesson(two_workers: list[Site]):
     first, second = two_workers
     host, student, _ = await room_at(first.url, second.url)

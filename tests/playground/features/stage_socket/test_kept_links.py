@@ -58,6 +58,7 @@ def received(talk: Conversation) -> tuple[object, ...]:
     return page.header, page.events, page.later_views, page.account, page.report, page.digest
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("text", "near"), [(LIVE, None), (WITH_END, None), (RING, 200)])
 def test_the_next_visitor_gets_the_same_without_a_simulation(text: str, near: int | None) -> None:
     gc.collect()  # an earlier test's run is shared until it is collected
@@ -153,6 +154,7 @@ def test_a_link_that_outgrows_the_memory_is_not_kept_but_sent() -> None:
     assert not list(links)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("text", [LIVE, WITH_END])
 def test_a_run_that_broke_is_not_kept(text: str, monkeypatch: pytest.MonkeyPatch) -> None:
     def broken(run: Run, _: int) -> None:

@@ -67,6 +67,7 @@ def claimed(talk: Conversation, kind: str) -> dict[str, Any]:
     return {"have": have, "digest": run.digest(have)}
 
 
+@pytest.mark.soak
 @given(conversations())
 def test_the_page_always_ends_with_the_servers_run(steps: list[tuple[str, Any]]) -> None:
     held_together(steps)

@@ -89,7 +89,7 @@ def without_fork():
     forget_source()
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.usefixtures("without_fork")
 def test_workers_record_an_own_protocol_too_and_report_what_fails():
     slug = use_source(*read_source(OWN_FILES / "tally.py"))

@@ -47,6 +47,7 @@ def test_a_file_with_the_name_of_a_page_is_refused(opened, tmp_path):
         opened(tmp_path / "glossary.py")
 
 
+@pytest.mark.soak
 def test_pictures_and_searches_follow_a_package_and_its_service(tmp_path, statics):
     folder = write_files(tmp_path / "raft", PINGS)
     with served(folder, statics) as site:

@@ -122,7 +122,7 @@ def test_the_still_picture_does_not_grow_with_the_run():
     assert long < 2 * short
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("fragment", ["", "#e=5", "#e=0", "#e=99999"])
 def test_the_still_picture_shows_the_moment_at_which_the_page_opens(fragment: str):
     scenario = protocols.preset("raft", "forgotten-vote")

@@ -207,7 +207,7 @@ assert state() == before and "twisted" not in sys.modules
 """
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("setup", ["", OWN_DJANGO], ids=["no Django", "the user's Django"])
 def test_the_notebooks_process_stays_as_it_was(setup: str):
     command = [sys.executable, "-c", setup + SHOWING]

@@ -94,6 +94,7 @@ def outcomes(url, folder):
     return json.loads(done.stdout)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "url",
     [

@@ -125,7 +125,7 @@ with connection.cursor() as cursor:
 """
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_postgresql_gets_the_password_and_both_sets_of_options(tmp_path):
     server = PostgresServer()
     try:

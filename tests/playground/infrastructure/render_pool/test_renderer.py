@@ -81,7 +81,7 @@ def test_a_slow_job_moves_to_the_slow_queue_and_is_stopped_there(renderer: Rende
     assert renderer.render(job(1), "a")
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("kind", ["run.json", "view.svg", "run.svg", "run.txt"])
 def test_the_advice_for_a_file_that_is_too_large_makes_it_smaller(kind, monkeypatch) -> None:
     scenario = "token-ring/?n=3&live=1&until=400&do=request:1:want@0"

@@ -33,6 +33,7 @@ def test_a_worker_in_a_fresh_clone_names_the_missing_command(tmp_path: Path):
     assert "collectstatic" in refusal(tmp_path / "static", tmp_path)
 
 
+@pytest.mark.soak
 def test_a_worker_refuses_the_files_of_another_release(statics: Path, tmp_path: Path):
     older = shutil.copytree(statics, tmp_path / "static")
     next(older.glob("bundles/**/*.content-hash.js")).write_text("older", "ascii")

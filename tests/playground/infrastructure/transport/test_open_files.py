@@ -41,7 +41,7 @@ def load_page(site: Site, path: str, kept: ExitStack) -> None:
         pytest.param("-n 1024", 300, True, marks=pytest.mark.long_soak),
     ],
 )
-@pytest.mark.slow
+@pytest.mark.soak
 async def test_every_student_gets_in(
     ulimit: str, students: int, warned: bool, statics: Path, tmp_path: Path
 ):

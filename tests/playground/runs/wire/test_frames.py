@@ -21,6 +21,7 @@ from protocols.kernel import as_far_as_fits
 from protocols.kernel.scenario.link_notes import Declared
 from tests.conftest import GOLDEN
 from tests.support.reference_client import Conversation, TraceClient, whole, wire_events
+from tests.support.variants import sampled
 
 LONG = "x" * 200
 
@@ -134,7 +135,7 @@ def test_no_frame_raises_anything_but_a_refusal(frame: str | bytes) -> None:
     assert next(iter(answer)) in {"ack", "refusal", "pong"}
 
 
-@pytest.mark.parametrize("slug", catalogue())
+@pytest.mark.parametrize("slug", sampled(catalogue()))
 def test_the_kernel_gives_the_shapes_that_the_wire_promises(slug: str) -> None:
     run = whole(first_scenario(slug))
     exactly(describe(slug), protocol_shapes.Description)

@@ -57,5 +57,6 @@ print(sqlite3.connect(sys.argv[1]).execute("PRAGMA integrity_check").fetchone()[
 """
 
 
+@pytest.mark.soak
 def test_on_postgresql(postgres: str, statics: Path, scale: int):
     judged(written(statics, postgres, 8, 10 * scale), 10 * scale)

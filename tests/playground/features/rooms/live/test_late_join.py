@@ -111,6 +111,7 @@ def test_the_screen_is_the_same_in_every_protocol(name, seed):
     compare_screens(name, seed)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("ticks_after_harm", [0, 120])
 def test_a_newcomer_draws_the_same_short_version_without_the_past(ticks_after_harm):
     scenario = protocols.parse(LATE_LOSS).extended(LATE_LOSS_TICKS + ticks_after_harm)

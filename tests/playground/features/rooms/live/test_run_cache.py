@@ -234,6 +234,7 @@ SCENES = st.lists(
 )
 
 
+@pytest.mark.soak
 @given(SCENES)
 @settings(max_examples=60)
 def test_whatever_is_shown_hidden_edited_or_lost_nobody_sees_past_the_curtain(

@@ -183,6 +183,7 @@ def test_the_vote_does_not_skip_the_silence_of_a_traitor_who_speaks_later():
     assert view_of_game(table.game, 5, 99, host=False).suspects[0].report == ""
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("traitors", ["0", "123"])
 def test_the_computer_never_sends_what_a_traitor_has_withheld(traitors: str):
     events = frontier_of(played(FREE_PBFT, list(traitors)).game.game).run.events

@@ -100,6 +100,7 @@ def test_the_last_word_counts(log: list[RoomChange]):
     assert state.removed == sorted({c.body["seat"] for c in log if c.kind == "unseat"})
 
 
+@pytest.mark.soak
 @given(LOGS)
 def test_at_most_one_seat_was_made_host_by_a_change(log: list[RoomChange]):
     state = reduce(fold, log, BEGAN)
