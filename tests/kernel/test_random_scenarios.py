@@ -12,6 +12,7 @@ from tests.support.kernel.campaign import (
     print_of,
     scenarios,
 )
+from tests.support.seeds import has_reached
 from tests.support.variants import sampled
 
 SOAK = range(SIZE, 2_000, 100)
@@ -45,7 +46,7 @@ def test_the_campaign_is_worth_its_name(slug):
     acting = sum(len(run.scenario.do) - len(run.report()["ineffective"]) for run in runs)
     idle = sum(len(run.report()["ineffective"]) for run in runs)
     assert {"message-delivered", "message-dropped", "run-ended"} <= kinds
-    assert acting > len(runs) // 2 and idle > len(runs) // 4
+    assert has_reached(acting > len(runs) // 2 and idle > len(runs) // 4)
     assert len({run.scenario.text for run in runs}) > len(runs) * 0.9
 
 

@@ -10,7 +10,7 @@ from protocols import Run, Simulation, errors, limits
 from tests.support.kernel.campaign import EVERY, campaign, harsh_scenario
 from tests.support.kernel.toys import office, parse, run, told
 from tests.support.random_scenarios import MAKERS, Occurring, makers
-from tests.support.seeds import seeded
+from tests.support.seeds import has_reached, seeded
 from tests.support.variants import sampled
 
 BRANCHES = 8  # the long soak has a thousand
@@ -123,13 +123,13 @@ def often(monkeypatch):
 @pytest.mark.parametrize("slug", sampled(EVERY))
 def test_a_branch_is_a_fresh_run_byte_for_byte(slug, often):
     least = 30 if slug in ("disk-toy", "office") else 50  # their runs have few events
-    assert branch_and_compare(slug, range(BRANCHES)) > least
+    assert has_reached(branch_and_compare(slug, range(BRANCHES)) > least)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("slug", ["chatter", "byzantine-generals"])
 def test_a_branch_with_the_usual_snapshots(slug):
-    assert branch_and_compare(slug, range(1_000, 1_010)) > 0
+    assert has_reached(branch_and_compare(slug, range(1_000, 1_010)) > 0)
 
 
 @pytest.mark.long_soak

@@ -36,7 +36,7 @@ from tests.support.library.random_faults import (
 )
 from tests.support.protocol_facts import facts_of, where_to_say
 from tests.support.reference_client import accounts_of
-from tests.support.seeds import seeded
+from tests.support.seeds import has_reached, seeded
 from tests.support.variants import in_long_soak, sampled
 
 pytestmark = pytest.mark.usefixtures("only_situations")
@@ -244,7 +244,7 @@ def test_early_timeouts_among_random_faults_stay_in_every_replay(slug):
         found = [(one.sort, one.number) for one in lines if text in one.changes]
         assert found == [("timing", 0)] * (text in run.world.effective)
         overlaps += bool(found) and any(one.number for one in lines)
-    assert overlaps >= 2
+    assert has_reached(overlaps >= 2)
 
 
 @pytest.mark.parametrize("slug", sampled(SLUGS))

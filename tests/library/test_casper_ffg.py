@@ -10,6 +10,7 @@ from protocols.story.facts.folds import folds
 from tests.support.library.casper_attacks import Judge, attack, offences
 from tests.support.library.player import Player
 from tests.support.library.reading import inside, sends, state, status
+from tests.support.seeds import has_reached
 
 ALL = ("v0", "v1", "v2", "v3")
 TWINS = "epochs=2&do=twin:v2:v0/v1@0&do=twin:v3:v0/v1@0&do=cut:v0/v1@0"
@@ -207,5 +208,5 @@ def outcome_of_attack(seed):
 )
 def test_each_conflict_convicts_a_third_of_the_stake_and_no_honest_validator(seeds, conflicts):
     outcomes = Counter(map(outcome_of_attack, seeds))
-    assert len(seeds) - outcomes["no conflict"] >= conflicts
-    assert outcomes["double votes"] and outcomes["only surround votes"]
+    assert has_reached(len(seeds) - outcomes["no conflict"] >= conflicts)
+    assert has_reached(outcomes["double votes"] and outcomes["only surround votes"])

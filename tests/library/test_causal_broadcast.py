@@ -10,7 +10,7 @@ from tests.support.library.opening import opened, ran, red
 from tests.support.library.player import Player
 from tests.support.library.reading import inside, sends, state, status
 from tests.support.library.shown import cells_at, head_texts, headline
-from tests.support.seeds import seeded
+from tests.support.seeds import has_reached, seeded
 
 SLUG = "causal-broadcast"
 
@@ -127,7 +127,7 @@ def test_any_delay_any_order_any_copies_and_all_deliver_all_in_causal_order(seed
         assert {len(state(one, node)["delivered"]) for node in nodes(one)} == {6}
         assert one.report()["counts"]["sent"] == 6 * (n - 1)
         held += status(one)["held_back"] == "witnessed"
-    assert held > 10
+    assert has_reached(held > 10)
 
 
 def test_the_statuses_of_a_node_and_the_result():

@@ -13,6 +13,7 @@ from tests.support.library.player import Player
 from tests.support.library.reading import inside, state, status
 from tests.support.library.shown import cells_at, headline, status_names
 from tests.support.random_scenarios import healing
+from tests.support.seeds import has_reached
 
 SLUG = "crdt"
 run, preset = partial(ran, SLUG), partial(opened, SLUG)
@@ -116,7 +117,9 @@ def test_whatever_happens_all_agree_once_the_network_is_whole(data):
         assert not red(one) and inside(one), one.scenario.text
         assert status(one)["converged"] == "holds" and len(set(shown(one))) == 1, one.scenario.text
         ends.append(shown(one)[0])
-    assert len(ends) > 15 and len(set(ends)) > 1, "a crash keeps somebody from counting"
+    assert has_reached(len(ends) > 15 and len(set(ends)) > 1), (
+        "a crash keeps somebody from counting"
+    )
 
 
 def test_what_a_run_says_when_nothing_comes_of_it():

@@ -7,7 +7,7 @@ import pytest
 import protocols
 from tests.support.library.reading import inside
 from tests.support.library.twin_attacks import phases, safety_violations
-from tests.support.seeds import seeded
+from tests.support.seeds import has_reached, seeded
 
 VARIANTS = {
     "streamlet": ("epochs=10", "epochs=9&epoch_ticks=3", "endless=1", "n=5&epochs=8"),
@@ -65,7 +65,7 @@ def attack(slug, seed, faulty=1):
 @each_protocol
 def test_the_attacks_are_tolerated_and_succeed_with_one_more_traitor(slug):
     assert all(inside(protocols.Run(protocols.parse(attack(slug, n))).finish()) for n in range(5))
-    assert any(safety_violations(attack(slug, seed, faulty=2)) for seed in range(200))
+    assert has_reached(any(safety_violations(attack(slug, seed, faulty=2)) for seed in range(200)))
 
 
 def shown(link):

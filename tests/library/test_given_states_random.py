@@ -11,7 +11,7 @@ import pytest
 import protocols
 from protocols import Run, parse
 from tests.support.random_scenarios import Occurring, edited, makers, stirred
-from tests.support.seeds import seeded
+from tests.support.seeds import has_reached, seeded
 
 COUNTS = [40, pytest.param(2_000, marks=pytest.mark.long_soak)]
 
@@ -196,7 +196,7 @@ def test_without_a_bug_only_an_unreachable_state_violates_safety(slug, count):
         warning = protocols.header(run.scenario).get("given_state", "")
         assert not violated(run) or "is unreachable" in warning, run.scenario
         reached += bool(violated(run))
-    assert reached >= {"raft": 3, "paxos": 1}.get(slug, 0)
+    assert has_reached(reached >= {"raft": 3, "paxos": 1}.get(slug, 0))
 
 
 @pytest.mark.slow
@@ -218,7 +218,7 @@ def test_with_a_bug_each_violation_that_occurs_is_reported(slug, count):
         run = random_run(slug, number, bugs[number % len(bugs)])
         assert violated(run) == CASES[slug][1](run), run.scenario
         reached += bool(violated(run))
-    assert reached >= 3
+    assert has_reached(reached >= 3)
 
 
 @pytest.mark.slow

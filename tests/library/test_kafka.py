@@ -11,7 +11,7 @@ from protocols import Run, errors
 from tests.support.library.player import Player
 from tests.support.library.reading import inside, sends, since, state, status
 from tests.support.library.schedules import changes, played
-from tests.support.seeds import seeded
+from tests.support.seeds import has_reached, seeded
 
 
 def run(query):
@@ -308,7 +308,7 @@ def campaign(numbers):
 @pytest.mark.parametrize("runs", [300, pytest.param(10_000, marks=pytest.mark.long_soak)])
 def test_random_runs_with_safe_settings_lose_no_confirmed_record(runs):
     reached = campaign(range(runs))
-    assert min(reached.values()) >= runs // 10, reached
+    assert has_reached(min(reached.values()) >= runs // 10), reached
 
 
 def test_the_situation_blames_no_network_for_a_leader_that_has_shut_down():

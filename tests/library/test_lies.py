@@ -7,6 +7,7 @@ from protocols import Run
 from protocols.kernel.simulation.event import lie_named
 from tests.support.library import lying
 from tests.support.library.exception_campaign import EVENTS_MAX, show
+from tests.support.seeds import has_reached
 from tests.support.variants import sampled
 
 WITH_LIES = lying.with_lies()
@@ -46,7 +47,9 @@ def test_random_runs_with_lies_raise_nothing(slug, scale):
         run = Run(scenario)
         run.extend(EVENTS_MAX)
         told += any(map(lie_named, run.events))
-    assert told >= runs // 6, "Random traitors hardly lie. Let the lie change a more usual message."
+    assert has_reached(told >= runs // 6), (
+        "Random traitors hardly lie. Let the lie change a more usual message."
+    )
 
 
 def test_the_protocols_without_a_lie_say_why():

@@ -10,6 +10,7 @@ from tests.support.library.player import Player
 from tests.support.library.reading import inside, state
 from tests.support.library.shown import cells_at, headline, status_names
 from tests.support.random_scenarios import healing
+from tests.support.seeds import has_reached
 
 SLUG = "orders"
 SAFE = ("never_below_zero", "once", "belongs")
@@ -388,7 +389,7 @@ def test_random_bad_luck_leaves_a_shelf_that_adds_up(scale):
         if all(row["up"] for row in one.report()["nodes"].values()):
             assert ends(one), text
         runs += 1
-    assert runs > len(numbers) * 2 / 3
+    assert has_reached(runs > len(numbers) * 2 / 3)
 
 
 @pytest.mark.parametrize("switch", ["compensation", "key", "conditional"])

@@ -9,6 +9,7 @@ from tests.support.library.player import Player
 from tests.support.library.preset_runs import preset_run
 from tests.support.library.random_faults import disturbed
 from tests.support.library.shown import cells_at, headline
+from tests.support.seeds import has_reached
 from tests.support.variants import sampled
 
 NEVER_TOLD = "the Customer has paid, but “Coffee is ready” never arrived; no step checks it."
@@ -113,7 +114,7 @@ def test_the_running_nodes_are_counted_under_random_faults(slug):
             down = [one for one in player.run.world.down if one[0] == FOLLOWERS[slug][0]]
             assert int(found[1] or 2) == player.scenario.protocol.n - len(down), player
             occurred += 1
-    assert occurred
+    assert has_reached(occurred)
 
 
 @pytest.mark.soak
@@ -132,7 +133,7 @@ def test_the_replicas_that_are_ahead_are_counted_under_random_faults(slug, node)
             behind = {*re.findall(r"\d", found[3]), *player.run.world.traitors} - {"client"}
             assert 0 < int(found[1]) <= int(found[2]) - len(behind), player
             occurred += 1
-    assert occurred
+    assert has_reached(occurred)
 
 
 @pytest.mark.soak
@@ -145,7 +146,7 @@ def test_kafka_counts_the_copies_under_random_faults():
             log = player.run.report()["nodes"][found[1].lower()]["state"]["log"]
             assert Counter(one[-1] for one in log)[found[2]] == int(found[3] or 2), player
             occurred += 1
-    assert occurred
+    assert has_reached(occurred)
 
 
 @pytest.mark.soak
@@ -158,7 +159,7 @@ def test_a_customer_who_was_never_told_has_received_no_call_under_random_faults(
             arrived = (one.message for one in player.run.events if one.kind == "message-delivered")
             assert not any("~customer.Ready" in one for one in arrived), player
             occurred += 1
-    assert occurred
+    assert has_reached(occurred)
 
 
 def test_an_event_on_its_way_to_the_broker_is_not_called_unpublished():

@@ -9,6 +9,7 @@ from tests.support.library.player import Player
 from tests.support.library.reading import inside, state, status
 from tests.support.library.shown import cells_at, headline, status_names
 from tests.support.random_scenarios import healing
+from tests.support.seeds import has_reached
 
 SLUG = "payments"
 SAFE = ("charged_once", "told_truth", "settled", "books_agree")
@@ -407,7 +408,7 @@ def test_random_bad_luck_charges_once_at_most(scale):
         if all(row["up"] for row in one.report()["nodes"].values()):
             assert status(one)["ends"] == "holds", text
         runs += 1
-    assert runs > len(numbers) * 0.9
+    assert has_reached(runs > len(numbers) * 0.9)
 
 
 @pytest.mark.parametrize("query", ["attempts=0", "attempts=11", "timeout=3", "mult=0", "errors=21"])

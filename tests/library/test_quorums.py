@@ -19,6 +19,7 @@ from tests.support.library.exception_campaign import disturbed_scenario, variant
 from tests.support.library.opening import opened, ran
 from tests.support.library.preset_runs import annotated_presets, preset_run
 from tests.support.protocol_facts import facts_of, where_to_say
+from tests.support.seeds import has_reached
 
 RANDOM_RUNS = 3
 RANDOM_QUORUMS_MIN = 3
@@ -112,7 +113,9 @@ def test_quorums_are_true_in_runs_with_faults(slug, scale):
         reached += checked_quorums(run)
         if number >= runs and reached >= RANDOM_QUORUMS_MIN:
             break
-    assert reached >= RANDOM_QUORUMS_MIN, "`@step_quorum` must return a Quorum in usual runs."
+    assert has_reached(reached >= RANDOM_QUORUMS_MIN), (
+        "`@step_quorum` must return a Quorum in usual runs."
+    )
 
 
 @pytest.mark.parametrize(

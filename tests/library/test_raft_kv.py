@@ -9,7 +9,7 @@ from protocols import Run, errors
 from tests.support.library.opening import ran
 from tests.support.library.player import Player
 from tests.support.library.reading import inside, sends, sent, state, status
-from tests.support.seeds import seeded
+from tests.support.seeds import has_reached, seeded
 
 S1_LEADS = "do=request:s1:campaign@2"
 WRITES_A = f"{S1_LEADS}&do=request:c1:write:value=a@7"
@@ -523,7 +523,7 @@ def check_random_runs(seeds):
         reached["truncation"] += any(server["truncations"] for server in servers)
         reached["commit"] += any(server["executed"] for server in servers)
         reached["read"] += bool(answers(one))
-    assert min(reached.values()) >= len(seeds) // 10, reached
+    assert has_reached(min(reached.values()) >= len(seeds) // 10), reached
     return reached
 
 

@@ -10,7 +10,7 @@ from protocols.kernel.scenario.validation import MENU
 from tests.support.library.optional_parts import has_part
 from tests.support.library.player import Player
 from tests.support.library.progress import FAULTS, progress_of
-from tests.support.seeds import seeded
+from tests.support.seeds import has_reached, seeded
 from tests.support.variants import sampled
 
 pytestmark = pytest.mark.usefixtures("only_situations")
@@ -181,7 +181,7 @@ def test_the_situation_is_the_same_without_the_later_events(slug):
     late = Run(player.wait(10).scenario).finish()
     shared = [one for one in early.events if one.kind not in ("run-ended", "property-violated")]
     count = next((n for n, one in enumerate(shared) if one != late.events[n]), len(shared))
-    assert count
+    assert has_reached(count)
     for key in ("situation", "tries"):
         assert [early.beside(n).get(key) for n in range(count)] == [
             late.beside(n).get(key) for n in range(count)

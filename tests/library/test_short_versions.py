@@ -13,6 +13,7 @@ from protocols.story.short_version.short_version import ShortVersion
 from tests.support.library import lying
 from tests.support.library.preset_runs import annotated, annotated_presets, preset_run
 from tests.support.library.random_faults import disturbed
+from tests.support.seeds import has_reached
 from tests.support.variants import sampled
 
 HARMS = ("Broken", "Lost", "Inconsistent")
@@ -126,7 +127,7 @@ def test_random_harms_have_their_causes_and_sides(first, scale):
                 harms += bool(short.events)
                 if last := short_version_at(run, len(run.events)):
                     assert max(last.events, default=0) <= last.seq, run.scenario.text
-    assert harms >= RANDOM_HARMS_MIN
+    assert has_reached(harms >= RANDOM_HARMS_MIN)
 
 
 def words(run: Run, short: ShortVersion) -> list[str]:

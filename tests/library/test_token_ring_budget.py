@@ -5,7 +5,7 @@ import pytest
 import protocols
 from tests.support.library.reading import inside, status
 from tests.support.random_scenarios import random_scenario
-from tests.support.seeds import seeded
+from tests.support.seeds import has_reached, seeded
 
 SLUG = "token-ring"
 SAFETY = ("mutual_exclusion", "in_order")
@@ -37,13 +37,13 @@ def test_with_generations_and_fencing_the_resource_accepts_nothing_out_of_order(
         one = run(mishaps(number))
         assert status(one)["in_order"] == "holds", one.scenario.text
         broken += status(one)["mutual_exclusion"] == "violated"
-    assert broken > 0  # it is fencing that does it, not the absence of mishaps
+    assert has_reached(broken > 0)  # it is fencing that does it, not the absence of mishaps
 
 
 @pytest.mark.soak
 def test_without_fencing_the_same_mishaps_do_break_the_order():
     runs = (run(mishaps(number).replace("fencing=1", "fencing=0")) for number in range(40))
-    assert any(status(one)["in_order"] == "violated" for one in runs)
+    assert has_reached(any(status(one)["in_order"] == "violated" for one in runs))
 
 
 @pytest.mark.soak

@@ -6,6 +6,7 @@ import protocols
 from protocols.search.guided.variants import Variants
 from protocols.story.words.tolerance import traitor_warning
 from tests.support.library.twin_attacks import VARIANTS, attack, safety_violations
+from tests.support.seeds import has_reached
 
 each_protocol = pytest.mark.parametrize("name", VARIANTS)
 
@@ -98,7 +99,9 @@ def test_finality_names_the_abandoned_block_after_a_replica_has_executed_both_br
 @pytest.mark.slow
 @each_protocol
 def test_the_random_attacks_break_3f_nodes(name):
-    assert any(safety_violations(attack(name, seed, "too_few=1")) for seed in range(200))
+    assert has_reached(
+        any(safety_violations(attack(name, seed, "too_few=1")) for seed in range(200))
+    )
 
 
 @pytest.mark.soak

@@ -10,6 +10,7 @@ from protocols import Fault
 from tests.support.library import verdicts
 from tests.support.library.player import Player
 from tests.support.protocol_facts import facts_of, where_to_say
+from tests.support.seeds import has_reached
 from tests.support.variants import sampled
 
 RUNS = 24
@@ -38,7 +39,7 @@ def test_each_verdict_holds_in_the_future_of_its_run(slug, scale):
                 )
         if number >= RUNS * scale and all(counts[kind] >= scale for kind in kinds):
             break
-    assert all(counts[kind] >= scale for kind in kinds), counts
+    assert has_reached(all(counts[kind] >= scale for kind in kinds)), counts
     facts, reason = facts_of(slug), where_to_say(slug, "never_waits")
     if facts.never_waits:
         assert scale > 1 or not counts["waits"], f"It does wait, so remove {reason}."
@@ -46,7 +47,7 @@ def test_each_verdict_holds_in_the_future_of_its_run(slug, scale):
         assert counts["waits"] >= scale, (
             f"No fault makes it wait. Give a role `waits_for`, or say why in {reason}. {counts}"
         )
-    assert counts["losses"] >= scale or not facts.often_loses, counts
+    assert has_reached(counts["losses"] >= scale or not facts.often_loses), counts
 
 
 RARE_FINDINGS = (

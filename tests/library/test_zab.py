@@ -12,7 +12,7 @@ from tests.support.library.player import Player
 from tests.support.library.reading import inside, sends, sent, state
 from tests.support.library.schedules import changes, played
 from tests.support.library.shown import cells_at, headline
-from tests.support.seeds import seeded
+from tests.support.seeds import has_reached, seeded
 
 run, preset = partial(ran, "zab"), partial(opened, "zab")
 
@@ -427,8 +427,8 @@ def test_random_runs_are_safe(runs):
         one = run(random_query(seeded(number)))
         assert set(red(one)) <= {"settled"}, one.scenario.text
         reached.update(situations(one))
-    assert min(reached["election"], reached["commit"]) >= runs // 3, reached
-    assert reached["truncation"] >= runs // 10, reached
+    assert has_reached(min(reached["election"], reached["commit"]) >= runs // 3), reached
+    assert has_reached(reached["truncation"] >= runs // 10), reached
 
 
 def test_a_leader_without_a_majority_and_without_a_write_does_not_wait():

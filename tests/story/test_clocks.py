@@ -12,6 +12,7 @@ from protocols import KINDS, clocks, happened_before, lamport
 from protocols.kernel.simulation.event import PROSE, canonical
 from tests.support.kernel.campaign import EVERY, campaign
 from tests.support.kernel.toys import office, run, told
+from tests.support.seeds import has_reached
 from tests.support.variants import sampled
 
 NODELESS = ("network-", "property-", "run-")
@@ -52,7 +53,7 @@ def test_clocks_tell_exactly_who_came_before_whom(slug):
             assert all(happened_before(each[one], each[two]) for one in line[:known][-1:])
             assert not any(happened_before(each[one], each[two]) for one in line[known:][:1])
             compared += known
-    assert compared > 50
+    assert has_reached(compared > 50)
 
 
 @pytest.mark.parametrize("slug", sampled(EVERY))

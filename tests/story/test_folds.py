@@ -13,6 +13,7 @@ from tests.support.kernel.campaign import EVERY, scenarios
 from tests.support.library.player import Player
 from tests.support.library.preset_runs import annotated
 from tests.support.library.random_faults import disturbed
+from tests.support.seeds import has_reached
 from tests.support.variants import sampled
 
 PARTITION = (
@@ -88,7 +89,7 @@ def test_folds_name_the_progress_after_random_faults(slug, first_seed, runs):
         run = disturbed(slug, seed).run
         assert_only_routine_is_folded(run)
         reached += folded_decisions(run)
-    assert reached >= 1
+    assert has_reached(reached >= 1)
 
 
 def test_a_band_names_its_heartbeats_and_retries():

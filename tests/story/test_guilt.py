@@ -13,6 +13,7 @@ from protocols.kernel.common.errors import Misdeclared
 from protocols.library.pbft import PBFT
 from protocols.library.tendermint import Prevote, Tendermint
 from tests.support.library.twin_attacks import attack, safety_violations
+from tests.support.seeds import has_reached
 
 ONE_TWIN = "tendermint?too_few=1&do=twin:0:1/2@0"
 TWO_TWINS = "tendermint?do=twin:2:0/1@0&do=twin:3:0/1@0&do=cut:0/1@0"
@@ -155,4 +156,4 @@ def test_an_honest_node_is_never_guilty_despite_restarts_and_bugs(name, runs):
         accused = {node for one in verdicts(run) for node in guilty(one)}
         assert accused <= {one.node for one in run.events if one.kind == "node-turned"}, link
         proofs += len(accused)
-    assert proofs > 0
+    assert has_reached(proofs > 0)

@@ -7,7 +7,7 @@ import pytest
 import protocols
 from protocols.story.words.tolerance import traitor_warning
 from tests.support.library.player import Player
-from tests.support.seeds import seeded
+from tests.support.seeds import has_reached, seeded
 
 LATER_TICKS = 200
 SIGN_UP = "event-driven/?story=user&live=1&until=24&do=request:client:sign_up@11"
@@ -52,7 +52,7 @@ def checked_word(slug, seed):
 def test_the_word_agrees_with_the_rest_of_a_random_run():
     slugs = ("choreography", "durable-execution", "event-driven", "maekawa", "orders", "raft")
     words = Counter(checked_word(slug, seed) for slug in slugs for seed in range(4))
-    assert words[""] >= 8 and words["Waiting"] >= 4 and words["Stuck"] >= 2, words
+    assert has_reached(words[""] >= 8 and words["Waiting"] >= 4 and words["Stuck"] >= 2), words
 
 
 def test_the_trial_has_the_timers_of_the_second_copy():

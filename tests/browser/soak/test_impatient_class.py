@@ -22,7 +22,7 @@ from tests.support.browser.slow_connection import SlowConnection, slow_connectio
 from tests.support.browser.stage import Stage
 from tests.support.rooms.captioned_run import FIGURE_8, STEPS
 from tests.support.rooms.stored_log import Log, log_of
-from tests.support.seeds import seeded
+from tests.support.seeds import has_reached, seeded
 from tests.support.serving import Site
 
 STILL = {"reduced_motion": "reduce"}
@@ -196,6 +196,6 @@ def test_all_screens_end_alike_and_each_action_is_logged_once(
             everybody.step_apart()
             everybody.step(second, with_outage=True)
             everybody.ask(first)
-    assert everybody.counts["overlaps"] >= rounds
+    assert has_reached(everybody.counts["overlaps"] >= rounds)
     assert everybody.counts["outages"] == 2 * rounds
-    assert everybody.counts["conflicts"] >= 1
+    assert has_reached(everybody.counts["conflicts"] >= 1)

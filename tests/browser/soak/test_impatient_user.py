@@ -13,7 +13,7 @@ import protocols
 from tests.support.browser.live import changes
 from tests.support.browser.slow_connection import slow_connection
 from tests.support.browser.stage import Stage
-from tests.support.seeds import seeded
+from tests.support.seeds import has_reached, seeded
 from tests.support.variants import in_long_soak
 
 SLUGS = ("raft", "two-phase-commit", *in_long_soak("pbft", "paxos", "bully"))
@@ -142,4 +142,4 @@ def test_every_action_is_in_the_run(page, site, watch, slug, rounds):
         user = ImpatientUser(page, connection, slug, rounds)
         user.act(rounds)
         page.close()
-    assert user.counts["overlapped"] >= 2 * rounds, user.counts
+    assert has_reached(user.counts["overlapped"] >= 2 * rounds), user.counts

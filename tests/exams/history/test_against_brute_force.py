@@ -11,7 +11,7 @@ from protocols.exams.history.checks import check
 from protocols.exams.history.reasons import explain
 from protocols.services import linearizability
 from tests.support.history.brute_force import explains, holds, part_of, random_history
-from tests.support.seeds import seeded
+from tests.support.seeds import has_reached, seeded
 
 
 def smaller_conflicts(history, conflict):
@@ -93,7 +93,7 @@ def test_larger_histories_agree_with_the_check_of_runs():
         expected = "no" if linearizability.check(recorded, specification).conflict else "yes"
         assert check(history)["linearizable"].outcome == expected, seed
         compared[expected] += 1
-    assert min(compared["yes"], compared["no"]) >= 30, compared
+    assert has_reached(min(compared["yes"], compared["no"]) >= 30), compared
 
 
 @pytest.mark.parametrize("steps", [5, 12, 25])

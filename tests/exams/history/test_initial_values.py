@@ -12,7 +12,7 @@ from protocols.exams.history.examples import EXAMPLES
 from protocols.exams.history.notation import read_history
 from tests.support.history.brute_force import random_history
 from tests.support.history.rewriting import outcomes
-from tests.support.seeds import seeded
+from tests.support.seeds import has_reached, seeded
 
 DURING_A_WRITE = "P1: W(x)1 [1,9]\nP2: R(x)0 [2,4]  R(x)1 [6,8]\nP3: R(x)0 [3,7]"
 
@@ -75,4 +75,4 @@ def test_a_verdict_has_a_condition_exactly_if_another_initial_value_changes_it()
             seen[verdict["outcome"], depends] += 1
         stated = answer(f"{answered['assumedLine']}\n{text}")
         assert (outcomes(stated), stated["assumedLine"]) == (outcomes(answered), ""), text
-    assert min(seen[one] for one in product(("yes", "no"), (True, False))) >= 5, seen
+    assert has_reached(min(seen[one] for one in product(("yes", "no"), (True, False))) >= 5), seen

@@ -9,7 +9,7 @@ import pytest
 from protocols.exams.history.answer import answer
 from tests.support.history.brute_force import random_history
 from tests.support.history.rewriting import meaning, outcomes, page_rewriter
-from tests.support.seeds import seeded
+from tests.support.seeds import has_reached, seeded
 
 READ_OF_ZERO = "0 :invoke :read nil\n0 :ok :read 0\n1 :invoke :write 1\n1 :ok :write 1"
 INITIAL_LINES = [
@@ -103,8 +103,10 @@ def test_rewriting_any_history_keeps_all_its_verdicts(notation, initial, rewrite
         before = check_rewriting("\n".join([initial, *notation(operations, random)]), rewrite)
         verdicts.update(enumerate(outcomes(before)))
         found |= {one.value for one in operations if one.kind == "read"}
-    assert min(verdicts[one] for one in product(range(3), ("yes", "no"))) >= VERDICTS_MIN, verdicts
-    assert {"nil", "0"} <= found
+    assert has_reached(
+        min(verdicts[one] for one in product(range(3), ("yes", "no"))) >= VERDICTS_MIN
+    ), verdicts
+    assert has_reached({"nil", "0"} <= found)
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,7 @@ from protocols.exams.history.answer import answer
 from protocols.exams.history.checks import MODELS
 from protocols.exams.history.notation import read_history
 from tests.support.history.brute_force import holds, random_history
-from tests.support.seeds import seeded
+from tests.support.seeds import has_reached, seeded
 
 STALE = ["no", "yes", "yes"]
 CLEAN = "P1: W(x)1 [1,2]\nP2: R(x)nil [3,4]"
@@ -199,4 +199,4 @@ def test_failed_and_unanswered_operations_agree_with_the_definitions():
         assert outcomes(as_jepsen(history)) == expected, seed
         assert outcomes(as_notation(history)) == expected, seed
         seen.add(tuple(expected))
-    assert len(seen) >= 3
+    assert has_reached(len(seen) >= 3)

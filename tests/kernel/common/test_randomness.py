@@ -10,7 +10,7 @@ from tests.support.kernel.campaign import EVERY, harsh_scenario
 from tests.support.kernel.divergence import difference, parted
 from tests.support.kernel.toys import parse
 from tests.support.random_scenarios import random_scenario
-from tests.support.seeds import seeded
+from tests.support.seeds import has_reached, seeded
 from tests.support.variants import sampled
 
 PAIRS = 20  # the long soak has a thousand
@@ -54,7 +54,7 @@ def test_before_it_hears_of_the_drop_every_lifeline_is_the_same(slug):
     seen = check(slug, range(PAIRS))
     if not (seen["fifo"] and seen["free"]):  # few scenarios change the protocol's own order
         seen += check(slug, range(PAIRS, 2 * PAIRS))
-    assert seen["fifo"] and seen["free"] and seen["parted"] and seen["whole"]
+    assert has_reached(seen["fifo"] and seen["free"] and seen["parted"] and seen["whole"])
 
 
 @pytest.mark.long_soak

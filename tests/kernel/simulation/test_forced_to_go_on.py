@@ -13,7 +13,7 @@ from protocols import Run, Scenario
 from protocols.kernel.scenario.intervention import Heal
 from tests.support.protocol_facts import facts_of, where_to_say
 from tests.support.random_scenarios import Occurring, edited, makers, random_scenario
-from tests.support.seeds import seeded
+from tests.support.seeds import has_reached, seeded
 from tests.support.variants import sampled
 
 EXTRA_TICKS = 150
@@ -73,7 +73,7 @@ def check(slug: str, numbers: range) -> None:
         + where_to_say(slug, "changes_after_goal")
     )
     assert not wrong, "\n".join([*wrong, advice])
-    assert compared >= len(numbers) // 8
+    assert has_reached(compared >= len(numbers) // 8)
 
 
 @pytest.mark.parametrize("slug", sampled(CHECKED))

@@ -28,7 +28,7 @@ from tests.support.call_counts import calls_of
 from tests.support.kernel.campaign import harsh_scenario
 from tests.support.library.player import Player
 from tests.support.library.progress import progress_of
-from tests.support.seeds import seeded
+from tests.support.seeds import has_reached, seeded
 from tests.support.variants import sampled
 
 RAFT = "raft/?n=5&t=6&h=3&logs=empty&seed=8&live=1&until=130&do=request:s5:submit:command=a@10"
@@ -395,7 +395,7 @@ def test_the_run_itself_answers(slug: str, scale: int):
                 assert one.seq >= count, "what decides it is still to come"
                 assert_events_agree(run, count, one)
             asked += len(found)
-    assert asked
+    assert has_reached(asked)
 
 
 @pytest.mark.parametrize(

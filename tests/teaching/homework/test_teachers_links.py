@@ -6,7 +6,7 @@ from collections import Counter
 
 import pytest
 
-from tests.support.seeds import seeded
+from tests.support.seeds import has_reached, seeded
 from tests.teaching.homework.platform_exports import EXPORTS, export
 
 START = "http://a.example/two-generals/?r=3"
@@ -60,7 +60,7 @@ def test_a_solution_in_any_other_column_under_any_heading_earns_no_mark(check, s
         assert b",yes," not in outcome.content, rows
         assert outcome.status == 0 or "--column" in outcome.said, rows
         statuses[outcome.status] += 1
-    assert statuses[0] > 30 and statuses[2] > 30
+    assert has_reached(statuses[0] > 30 and statuses[2] > 30)
 
 
 @pytest.mark.parametrize("person", PERSONS)

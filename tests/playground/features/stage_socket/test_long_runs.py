@@ -15,7 +15,7 @@ from protocols.story.readers import view_changes
 from tests.support.library.long_play import free_play
 from tests.support.random_scenarios import Occurring, edited, makers
 from tests.support.reference_client import Conversation, whole, wire_account, wire_events
-from tests.support.seeds import seeded
+from tests.support.seeds import has_reached, seeded
 from tests.support.variants import SAMPLE, sampled
 
 RING = free_play("token-ring")
@@ -229,7 +229,7 @@ def test_random_links_show_at_a_random_playhead_what_a_whole_run_shows(scale):
         assert with_news(talk.page.account) == with_news(everything.account), scenario.text
         for got, expected in zip(talk.page.events, everything.events, strict=True):
             assert got | {"views": None} == expected | {"views": None}, scenario.text
-    assert omitted["short"] > 5 and omitted["views"] > len(slugs), omitted
+    assert has_reached(omitted["short"] > 5 and omitted["views"] > len(slugs)), omitted
 
 
 def test_views_are_laid_out_only_near_the_playhead(monkeypatch):
