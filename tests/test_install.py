@@ -132,7 +132,7 @@ def test_the_guide_for_authors_is_served(server: str):
         assert b'id="tutorial"' in answer.read()
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_the_command_deletes_a_short_link(server: str, installed: InstalledParley):
     with urllib.request.urlopen(f"{server}s/", b"/raft/", timeout=30) as answer:
         path = json.load(answer)["path"]

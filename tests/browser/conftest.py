@@ -1,6 +1,7 @@
 """A real Chromium in front of a real Daphne.
 
-journeys/ has the tests of `./dev check --all`, and soak/ those that only `./dev soak` runs.
+journeys/ has the jobs of users, which `./dev check --all` runs unless they have the marker `soak`.
+soak/ has the races, layouts and rare cases that only `./dev soak` runs.
 """
 
 import asyncio

@@ -81,6 +81,7 @@ def test_unusual_parameters_are_safe(slug, scale):
     assert_effects(slug, counts, restarts=0.2, heals=0.05, requests=0.1)
 
 
+@pytest.mark.soak
 @sampled_protocols
 def test_rolling_restarts(slug, scale):
     counts = checked(campaigns.rolling_restarts, slug, scale)
@@ -88,6 +89,7 @@ def test_rolling_restarts(slug, scale):
         assert_effects(slug, counts, restarts=2, heals=0.2, requests=0.2)
 
 
+@pytest.mark.soak
 @sampled_protocols
 def test_partition_stories_with_one_change(slug, scale):
     counts = checked(campaigns.partition_stories, slug, scale)
@@ -117,6 +119,7 @@ def test_single_lies_to_single_receivers(slug, scale):
     assert has_reached(counts["say"] >= counts["runs"] / 2), counts
 
 
+@pytest.mark.soak
 @sampled_protocols
 def test_later_requests_do_not_postpone_the_first(slug, scale):
     counts = checked(campaigns.steady_requests, slug, scale)
@@ -129,6 +132,7 @@ def test_progress_while_the_tolerated_nodes_stay_down(slug, scale):
     assert has_reached(counts["crash"] >= counts["runs"] / 2), counts
 
 
+@pytest.mark.soak
 @sampled_protocols
 def test_progress_under_its_own_condition_after_more_faults_than_the_budget(slug, scale):
     counts = checked(campaigns.beyond_budget, slug, scale)
@@ -142,6 +146,7 @@ def test_schedules_for_rare_branches(slug, scale):
     assert not counts["not tolerated"]
 
 
+@pytest.mark.soak
 @sampled_protocols
 def test_presets_with_one_late_or_duplicated_message(slug, scale):
     counts = checked(campaigns.changed_presets, slug, scale)

@@ -73,7 +73,7 @@ def unmet_outcomes(player, leads_to):
 
 
 @pytest.mark.usefixtures("only_situations")
-@pytest.mark.parametrize(("slug", "number"), TRIES)
+@pytest.mark.parametrize(("slug", "number"), sampled(TRIES))
 @pytest.mark.parametrize("requests", [0, pytest.param(2, marks=pytest.mark.soak)])
 def test_a_fault_has_its_declared_outcome_and_its_way_out_helps(slug, number, requests):
     ticks, declared = progress_of(slug).settles_in, tries_of(protocols.get(slug))[number]

@@ -44,7 +44,7 @@ def test_a_storyboard_ends_with_its_last_panel():
     assert len(run.events) < 2_100
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_diagram_shows_the_beginning_and_its_advice_gives_the_next_part():
     run, pattern = Run(parse(SWIM)), r"add ticks=(\d+)-1000000"
     first = int(re.search(pattern, pictures.svg(run, PictureOptions(show_all=True)))[1])

@@ -108,7 +108,7 @@ def test_the_limit_of_mermaid_counts_an_emoji_twice(export):
     assert len(text.encode("utf-16-le")) / 2 <= mermaid_diagram.CHARACTERS_MAX
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_mermaid_reads_whole_labels(export):
     labels = ["style:x<y", "classDef:a;b", "a lifestyle c:#1", "wrap:a", "¶ß ﬂ°"]
     texts = [export(label, "run.mmd").read_text("utf-8") for label in labels]

@@ -107,6 +107,7 @@ def disturbed_run(slug):
     pytest.fail(f"None of {ATTEMPTS_MAX} disturbed presets has a short version.")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("slug", sampled(SLUGS))
 def test_it_is_legible_wherever_there_is_one(slug):
     for run in (*annotated_presets(slug), disturbed_run(slug)):

@@ -104,7 +104,7 @@ def test_a_title_and_a_note_stay_text_in_mermaid():
     assert mermaid_errors([text.replace("title Two", "Note over n0: Two")]) == [""]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("write", [pictures.png, pictures.gif])
 def test_the_title_and_the_note_add_to_the_height_of_pixels(write, monkeypatch):
     monkeypatch.setattr(pictures.raster, "GIF_FRAMES_MAX", 2)  # all frames have one size

@@ -49,7 +49,7 @@ def test_each_step_has_its_own_events_and_rings_and_only_the_last_the_verdict(ru
     assert len(rings(picture)) == sum(len(step.cells) for step in caption_steps(run)) > 0
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("slug", sampled(SLUGS))
 def test_the_captions_of_the_library_are_whole_and_legible(slug):
     for preset in captioned(slug):

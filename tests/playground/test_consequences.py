@@ -41,6 +41,7 @@ def test_one_click_gives_a_row_with_an_effect_or_the_reason_for_none(slug: str, 
         assert may_go_back or not click["wentBack"], link
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("slug", sampled(lying.with_lies()))
 def test_the_switch_shows_the_lie_of_the_table_and_one_undo_takes_all_back(slug: str):
     before = lying.at_rest(slug)

@@ -30,7 +30,7 @@ def faults_at(run, tick):
             yield f"drop:{one.message}"
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("slug", sampled(sorted(SLUGS)))
 def test_a_scenario_keeps_its_events_and_a_fault_at_its_opening_gets_a_row(slug):
     for preset in describe(slug)["presets"]:

@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from playwright.sync_api import expect
 
 import protocols
@@ -108,6 +109,7 @@ def pull_the_sheet_down(page):
         drag_down(80)
 
 
+@pytest.mark.soak
 def test_a_reader_goes_from_a_tour_to_its_scenarios_on_a_small_phone(person, accessible):
     page = opened(phone(person), "/learn/coffee-shop/8")
     expect_diagram_height(page, 640 / 3)

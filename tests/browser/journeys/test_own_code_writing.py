@@ -3,6 +3,7 @@
 import re
 from io import BytesIO
 
+import pytest
 from PIL import Image
 from playwright.sync_api import expect
 
@@ -108,6 +109,7 @@ def test_an_author_tries_the_guide_and_debugs_a_first_protocol(python_page, acce
     expect(page.locator("#place")).to_contain_text("wait")
 
 
+@pytest.mark.soak
 def test_a_student_changes_a_rule_of_paxos_and_hands_it_in(python_page, tmp_path):
     page, keys, sent = python_page, python_page.keyboard, []
     page.emulate_media(reduced_motion="reduce")

@@ -3,6 +3,7 @@
 import re
 from urllib.parse import quote
 
+import pytest
 from playwright.sync_api import expect
 
 from playground.features.web_page.saved_page import saved_page, subject_of
@@ -30,6 +31,7 @@ from tests.support.exercises.answers import ANSWERS
 from tests.support.saved_data import data_of
 
 
+@pytest.mark.soak
 def test_a_visitor_finds_a_protocol_changes_its_run_and_saves_it(folder_page, folder, accessible):
     page, stage, cards = folder_page, Stage(folder_page), folder_page.locator("#found-protocols h3")
     page.emulate_media(reduced_motion="reduce")

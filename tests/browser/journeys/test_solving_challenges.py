@@ -3,6 +3,7 @@
 import html
 import re
 
+import pytest
 from playwright.sync_api import expect
 
 from protocols.__main__ import main
@@ -80,6 +81,7 @@ def test_a_student_solves_a_challenge_and_hands_it_in(person, accessible, tmp_pa
     expect(page.locator("[data-item][hidden]")).to_have_count(0)
 
 
+@pytest.mark.soak
 def test_a_teacher_mails_a_locked_challenge_to_a_phone(person, accessible):
     # The teacher first tries two other goals: one without faults, and one on a node's state.
     page = person(**CALM)

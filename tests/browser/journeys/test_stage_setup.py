@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from playwright.sync_api import expect
 
 import protocols
@@ -123,6 +124,7 @@ def test_a_teacher_sets_up_an_election_from_given_logs_and_shows_the_wrong_rule(
     expect(page.locator("#p-mutation")).to_have_value("none")
 
 
+@pytest.mark.soak
 def test_a_student_changes_figure_8_and_finds_the_way_back_to_the_scenario(person):
     stage = Stage(person(**LAPTOP)).open(f"/{FIGURE_8}")
     page, scripted = stage.page, stage.changes()

@@ -108,6 +108,7 @@ def test_a_student_on_a_train_changes_a_run_and_shares_it_at_the_second_attempt(
         save.click()
 
 
+@pytest.mark.soak
 def test_a_teacher_prepares_a_tour_and_starts_one_class_although_requests_fail(page):
     page.goto("/learn/own/", wait_until="networkidle")
     field, body = page.get_by_label("The tour in Markdown"), page.locator("#lesson-body")

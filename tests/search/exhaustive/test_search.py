@@ -136,7 +136,7 @@ PINNED = [
 ]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize(("text", "faults", "names", "unique", "generated"), PINNED)
 def test_nothing_is_left_out_and_nothing_found(text, faults, names, unique, generated):
     timeouts = {"paxos": 0, "raft": 2}.get(text.partition("/")[0])  # else they try for ever

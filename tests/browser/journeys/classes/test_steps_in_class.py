@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.support.browser.game import open_setup, projected
@@ -51,6 +52,7 @@ def expect_own_step(number, *stages):
         expect(stage.page.locator("[data-ringed]")).to_have_count(number - 1)
 
 
+@pytest.mark.soak
 def test_a_teacher_explains_figure_8_and_lets_a_student_take_over(profile, site):
     lesson = begin(profile, FIGURE_8, **STILL)
     host = lesson.host

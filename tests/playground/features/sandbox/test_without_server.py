@@ -26,7 +26,7 @@ def test_the_frame_has_the_servers_policy_before_its_script():
     assert set(policy.split("; ")) == set(header.split("; ")) - only_in_a_header
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("options", [(), ("--embed",), ("--changes",)], ids=str)
 def test_a_saved_page_has_the_licences_of_what_it_contains(tmp_path, options):
     assert main(["export", "bully", *options, "--output", str(tmp_path / "run.html")]) == 0
