@@ -22,7 +22,7 @@ ROOT = Path(__file__).resolve().parents[2]
 COMPLAINT = re.compile(r"Traceback|\b(ERROR|CRITICAL|WARNING)\b|Exception|Error:")
 ADVICE = re.compile(r".*parley\.advice.*\n")  # due whenever a test names a foreign host or origin
 SERVER = "playground.server"
-START_S = 30  # until the first answer
+START_S = 120  # until the first answer; a start needs 7 s of a core, which a busy machine shares
 
 
 def once(path: Path, make: Callable[[Path], object]) -> Path:
