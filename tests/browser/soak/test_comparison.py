@@ -90,7 +90,7 @@ def test_a_published_pair_names_a_bad_value_and_fits_a_phone(folder_page: Page):
     page.get_by_role("button", name="Raft").click()
     page.get_by_role("link", name="PBFT").click()
     expect_arrows(page, 12, 3)
-    page.get_by_role("link", name="Open this run").first.click()
+    page.get_by_role("link", name="Open this run").last.click()
     # A phone opens a run with a fault on its diagram, above the faults.
     expect(page.locator("#watch-card .account-lines")).to_be_visible()
     expect(page.locator("#diagram")).to_be_visible()
