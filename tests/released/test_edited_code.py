@@ -25,6 +25,7 @@ from tests.released.test_runs import corrected_in, outcome, outcomes, with_corre
 from tests.support.own_file.imported import imported_by
 from tests.support.own_file.source_links import scenario_in, source_in
 from tests.support.reference_client import whole, wire_events
+from tests.support.variants import in_long_soak
 
 FOLDER = HERE / "edited_code"
 LINKS = {
@@ -105,7 +106,9 @@ def test_a_downloaded_package_keeps_its_run():
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("name", SERVICES)
+@pytest.mark.parametrize(
+    "name", [*SERVICES[::8], *in_long_soak(*(one for one in SERVICES if one not in SERVICES[::8]))]
+)
 def test_every_protocol_runs_with_the_released_text_of_its_service(name: str):
     """A link that edits only a service joins that old text with the current library."""
     source = {name.partition(":")[2]: released_text(name)}

@@ -13,6 +13,7 @@ import pytest
 from protocols import Run, catalogue, describe, parse
 from tests.support.published import OWN_FILES, copy_of_parley, page_data, run_publish, stage_pages
 from tests.support.serving import ROOT
+from tests.support.variants import in_long_soak
 
 BASE = "http://host.test/any/path/"
 SIZE_MAX_BYTES = 60_000_000
@@ -152,8 +153,13 @@ def test_the_same_files_give_the_same_bytes_in_any_place_and_environment(
     "changes",
     [
         {"own/Week 1.md": ("\n", ", new\n"), f"{TOURS}/paxos.md": ("\n", ", new\n")},
-        {"own/tally.py": ('"""', '"""New: '), "templates/stage.html": ("<div", "<div data-new")},
-        {"protocols/library/two_generals/__init__.py": ('"""', '"""New: ')},
+        *in_long_soak(
+            {
+                "own/tally.py": ('"""', '"""New: '),
+                "templates/stage.html": ("<div", "<div data-new"),
+            },
+            {"protocols/library/two_generals/__init__.py": ('"""', '"""New: ')},
+        ),
     ],
     ids=["tours", "own protocol and template", "library"],
 )
