@@ -112,7 +112,8 @@ def _code_digests() -> tuple[str, str]:
         *(folder_digest(PACKAGE / "features" / name) for name in ("static_site", "web_page")),
     )
     data = [folders().files / name for name in ("docs", "static", "templates")]
-    digests = (folder_digest(one, without=data) for one in (PACKAGE, *data))
+    only_in_a_wheels_package = (*data, folders().files / "deploy")
+    digests = (folder_digest(one, without=only_in_a_wheels_package) for one in (PACKAGE, *data))
     return recorder, digest_of_values(recorder, simulation_digest(), TOURS, licences(), *digests)
 
 
