@@ -132,7 +132,7 @@ def test_the_editors_form_takes_a_given_state(python_page):
     expect(page.locator("#source-status")).to_contain_text("No errors", timeout=PYTHON_START_MS)
     page.locator("#parameters-open").click()
     enter(page, "#p-logs", "21 1")
-    expect(page.locator(".row-refusal")).to_contain_text("fall from 2 to 1")
+    expect(page.locator("#parameters").get_by_role("alert")).to_contain_text("fall from 2 to 1")
     enter(page, "#p-logs", "111 11222 1123")
     expect(page.locator("#p-n")).to_have_value("3")
     enter(page, "#p-n", "4")

@@ -318,8 +318,8 @@ def test_the_minimap_is_where_there_is_room(page: Page):
 
 
 def test_a_step_moves_the_ring_within_the_line_unless_each_event_has_its_own(stage: Stage):
-    page = stage.open(f"/{BLOCKED}").page
-    events = promised(BLOCKED).events
+    page = stage.open(BLOCKED).page
+    events = promised(stage.text()).events
     arrivals = [n for n, e in enumerate(events, 1) if e.at == 1 and e.kind == "message-delivered"]
 
     def columns_and_lines() -> tuple[int, int]:
