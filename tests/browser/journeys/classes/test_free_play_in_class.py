@@ -127,8 +127,8 @@ def test_a_teacher_demonstrates_raft_and_moves_on_to_the_generals(profile, site)
     expect(phone.rows()).to_have_count(0)
 
     # A pasted run has no round of relaying, so the game's dialog offers the defaults.
-    teacher.evaluate(PASTE, f"{site.url}byzantine-generals/?n=4&m=0&seed=1#e=3")
-    at(phone, 3)
+    teacher.evaluate(PASTE, f"{site.url}byzantine-generals/?n=4&m=0&seed=1#e=6")
+    at(phone, 6)
     setup = open_setup(lesson)
     expect(setup).to_contain_text("Rounds of relaying: 0")
     setup.get_by_role("button", name="Use the defaults").click()
