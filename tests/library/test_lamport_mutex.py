@@ -1,5 +1,7 @@
 """Lamport's mutual exclusion: exact costs, one queue everywhere, and what the order is for."""
 
+from random import Random
+
 import pytest
 
 import protocols
@@ -114,7 +116,7 @@ def test_any_delay_and_still_one_at_a_time_in_the_order_of_the_stamps(spare, see
 def test_without_order_chance_alone_breaks_it_now_and_then():
     broken = set()
     for seed in (249, 287):
-        rng = seeded(seed)
+        rng = Random(seed)
         when = [(rng.randrange(3), rng.randrange(12)) for _ in range(3)]
         one = run(f"fifo=0&net=1-9&seed={seed}{asking(*when)}")
         assert not one.report()["budget"]["inside"]
