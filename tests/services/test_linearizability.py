@@ -2,6 +2,7 @@
 
 import re
 from itertools import combinations, permutations
+from random import Random
 
 import pytest
 
@@ -203,7 +204,7 @@ def long_history(random):
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(2))
 def test_100_operations_need_few_steps(seed):
-    history = long_history(seeded(seed))
+    history = long_history(Random(seed))
     accepted = check(history, REGISTER)
     assert accepted.conflict is None
     assert accepted.steps < 6_000
