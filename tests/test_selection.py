@@ -322,7 +322,7 @@ def test_the_folder_of_the_browser_gives_its_tests_although_none_is_short():
 def test_each_suite_has_its_cases(line: str, protocols_run: set, has_fuzzer: bool, tmp_path: Path):
     files = ("tests/library/test_campaigns.py", "tests/exams/history/test_history_fuzzing.py")
     tests = collected(line, *files, PATH=str(tmp_path))  # without git
-    assert {*re.findall(r"::test_rolling_restarts\[(.+)]", tests)} == protocols_run
+    assert {*re.findall(r"::test_unusual_parameters_are_safe\[(.+)]", tests)} == protocols_run
     assert ("test_history_fuzzing.py::" in tests) == has_fuzzer
 
 

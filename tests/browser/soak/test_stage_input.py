@@ -62,12 +62,8 @@ def opens_alike(link: str, mine: Stage, other: Person) -> None:
     expect(theirs.page.locator("#toasts > *")).to_have_count(0)
 
 
-@pytest.fixture
-def person(profile: Profiles) -> Page:
-    return profile(**WIDE, permissions=["clipboard-read", "clipboard-write"]).new_page()
-
-
-def test_by_keyboard_alone(person: Page, profile: Profiles):
+def test_by_keyboard_alone(profile: Profiles):
+    person = profile(**WIDE, permissions=["clipboard-read", "clipboard-write"]).new_page()
     stage = Stage(person).open(f"/{LOYAL}")
     keys = person.keyboard
     tab_to(person, stage.head("2"))
