@@ -28,6 +28,16 @@ WRITE_IN_TURN = """async () => {
     }
     return shown.join(" ");
 }"""
+MOVE_A_FAULT = """async () => {
+    const { drawAccount } = await import("/static/js/panels/account/list.js");
+    const list = document.body.appendChild(document.createElement("ol"));
+    const line = { key: "a", sort: "fault", number: 1, text: "A crashed", detail: "", changes: [] };
+    for (const seq of [3, 4]) {
+        drawAccount(list, [{ ...line, seq }], { notes: new Map(), count: 9, watchEnd: null }, {});
+        await null; // the translator's turn
+    }
+    return list.textContent;
+}"""
 
 
 def translate(*stages: Stage) -> None:
@@ -90,6 +100,13 @@ def test_a_text_changes_whatever_code_wrote_it_last(page: Page):
     page.evaluate(TRANSLATOR)
     shown = page.evaluate(WRITE_IN_TURN)
     assert shown == "«one» «two»old «two»new «one» «one» «one»«more» «one»  «one»"
+
+
+def test_a_line_of_the_account_stays_translated_when_it_is_drawn_anew(page: Page):
+    page.goto("/privacy/")
+    page.evaluate(TRANSLATOR)
+    assert "«A crashed»" in page.evaluate(MOVE_A_FAULT)
+    assert page.evaluate("translator.fallbacks") == {}
 
 
 def test_a_tour_stays_translated(page: Page):

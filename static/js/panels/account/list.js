@@ -3,6 +3,7 @@ import { isFault, leadOf } from "../../run/account.js";
 import { button, el, fill, set } from "../../ui/dom.js";
 import { isDrawn } from "../../ui/skip-unchanged.js";
 import { reconcile } from "../../ui/svg.js";
+import { keepTranslations } from "../../ui/written.js";
 import { faultNumber, withFaultNumbers } from "./number.js";
 
 /** @typedef {import("../../run/account.js").Line} Line */
@@ -83,6 +84,9 @@ function withGroup(lines, row) {
 /** @param {Line | undefined} result */
 export const tintOf = (result) => (result?.word && !result.is_over ? result.sort : "none");
 
+/** A line that is made anew often has the same text, and then keeps its translation. @type {typeof reconcile} */
+export const reconcileTexts = (list, ...how) => keepTranslations(list, () => reconcile(list, ...how));
+
 /** @param {Element} list an `<ol>` @param {Line[]} lines
  * @param {Pick<import("../../store.js").State, "notes" | "count" | "watchEnd">} state @param {Hands} hands */
 export function drawAccount(list, lines, { notes, count, watchEnd }, hands) {
@@ -95,7 +99,7 @@ export function drawAccount(list, lines, { notes, count, watchEnd }, hands) {
   /** @type {(Line | null)[]} */
   const items = lines.flatMap((line) => (line === newest?.group.at(-1) ? [line, null] : [line]));
   set(list, { "data-tint": tintOf(newest?.result) });
-  reconcile(
+  reconcileTexts(
     list,
     items,
     (line) => (line ? line.key || `line ${lines.indexOf(line)}` : "after newest"),

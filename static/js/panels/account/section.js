@@ -10,8 +10,7 @@ import { hasEnd } from "../../text/live-text.js";
 import { plural } from "../../text/format.js";
 import { interventionsOf, changedScenarioName } from "../../text/run-names.js";
 import { button, byId, el, icon, set, setText, show } from "../../ui/dom.js";
-import { reconcile } from "../../ui/svg.js";
-import { drawAccount } from "./list.js";
+import { drawAccount, reconcileTexts } from "./list.js";
 import { createNewestFault } from "./newest-fault.js";
 import { removeButton, rowButton } from "./row-button.js";
 import { scrollByWholeLines } from "./whole-lines.js";
@@ -202,7 +201,7 @@ function drawOtherChanges(store, act) {
     );
   const sign = (/** @type {{text: string, sentence: string}} */ one) =>
     `${one.sentence} ${idle.has(one.text) && words}`;
-  reconcile(
+  reconcileTexts(
     byId("other-changes-list"),
     others,
     ({ text }) => text,
