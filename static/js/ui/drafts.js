@@ -1,6 +1,7 @@
 // The drafts of one kind of text in this browser: a protocol's code, an answer or a tour.
 // A change replaces only the draft that the page shows, so no tab, example or link overwrites another one.
 import { recall, remember } from "./dom.js";
+import { askForPersistentStorage } from "./persistent-storage.js";
 
 /** The storage's keys for the draft that was changed last, and for a JSON list of the others.
  * @typedef {{newest: string, others: string}} DraftKeys */
@@ -29,6 +30,7 @@ function put(key, value) {
 
 /** Stores all of the texts, or changes nothing. @param {DraftKeys} keys @param {string[]} texts as from `read` */
 function write(keys, [newest, ...others]) {
+  askForPersistentStorage();
   const before = recall(keys.others, "");
   const rest = distinct(others).filter((text) => text !== newest);
   if (!put(keys.others, rest.length > 0 ? JSON.stringify(rest) : "")) return false;
