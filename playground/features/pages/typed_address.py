@@ -50,7 +50,7 @@ def _page(parts: list[str]) -> str | None:
     match [link_text.as_slug(part) for part in parts]:
         case []:
             return "/"
-        case ["j", _]:
+        case ["j" | "room", _]:
             return f"/j/{parts[1]}"
         case ["room", _, "host" | "screen" as mode]:
             return f"/room/{parts[1]}/{mode}"

@@ -74,6 +74,8 @@ def test_a_tracking_key_is_ignored_and_a_mistyped_one_is_reported(page: str) -> 
         ("/embed/Raft/?n=3", "/embed/raft/?n=3"),
         ("/Embed/learn/Paxos/2/", "/embed/learn/paxos/2"),
         ("/J/ABCD2345/", "/j/ABCD2345"),
+        ("/room/ABCD2345", "/j/ABCD2345"),
+        ("/Room/ABCD2345/", "/j/ABCD2345"),
         ("/room/ABCD2345/host%23k=a_B", "/room/ABCD2345/host#k=a_B"),
     ],
 )
