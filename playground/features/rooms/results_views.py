@@ -23,6 +23,7 @@ from playground.features.rooms.storage import kept_results
 from playground.features.rooms.storage.expiry import DAY_S
 from playground.features.rooms.storage.votes_csv import csv_file_name
 from playground.infrastructure.database.database_threads import the_database
+from playground.infrastructure.database.erasure import erase_deleted_rows
 from playground.infrastructure.database.refusals import Busy
 from playground.infrastructure.security.origin import allowed
 
@@ -87,6 +88,7 @@ async def delete(request: ASGIRequest) -> HttpResponse:
     key = msgspec.json.decode(request.body, type=TeacherKey)
     if not await the_database().run(kept_results.delete, (key.code, key.secret)):
         return _refusal(404, NO_RESULTS)
+    await erase_deleted_rows(the_database())
     return JsonResponse({})
 
 

@@ -43,6 +43,7 @@ from playground.features.rooms.session.rate_limits import TOO_FAST
 from playground.features.rooms.session.rights_on_join import TakenSeat
 from playground.features.rooms.session.run_subscription import RunSubscription
 from playground.features.rooms.storage import store
+from playground.infrastructure.database.erasure import erase_deleted_rows
 from playground.infrastructure.security.token_bucket import TokenBucket
 from playground.runs.simulator.simulation_thread import perform_on
 from playground.runs.wire.frames import WIRE_VERSION, Ack
@@ -308,6 +309,7 @@ class Member:
 
     async def _delete(self, command: RoomCommand) -> str:
         await self.hub.database.run(store.delete, self.room.row.id)
+        await erase_deleted_rows(self.hub.database)
         self.hub.deleted(self.room)
         return write(ack=Ack(command.id, self.room.state.revision))
 

@@ -15,6 +15,7 @@ from django.db import transaction
 
 from playground.features.rooms.storage import kept_results, store
 from playground.infrastructure.database.database_threads import Database
+from playground.infrastructure.database.erasure import Erasure, erase_deleted_rows
 from playground.infrastructure.database.refusals import Busy
 from playground.infrastructure.database.tables import Tables
 from playground.models import Room
@@ -40,8 +41,11 @@ async def delete_expired(database: Database, now: int) -> None:
     """Delete them once. Each room is a job of its own, so that no class in progress waits long."""
     with suppress(Busy):
         while await database.run(_expire_one, now):
-            pass
-        await database.run(kept_results.delete_old, now - settings.RESULTS_DAYS * DAY_S)
+            Erasure.is_due = True
+        if await database.run(kept_results.delete_old, now - settings.RESULTS_DAYS * DAY_S):
+            Erasure.is_due = True
+    if Erasure.is_due:
+        await erase_deleted_rows(database)
 
 
 def _expire_one(now: int) -> bool:

@@ -79,8 +79,13 @@ def delete(key: Key) -> bool:
     return bool(own)
 
 
-def delete_old(expired_before: int) -> None:
-    """Delete the results of rooms that expired before this time, and those beyond the limit."""
-    KeptResults.objects.filter(expired__lt=expired_before).delete()
+def delete_old(expired_before: int) -> bool:
+    """Delete the results of rooms that expired before this time, and those beyond the limit;
+    whether there were any.
+    """
+    old, _ = KeptResults.objects.filter(expired__lt=expired_before).delete()
     newest_first = KeptResults.objects.order_by("-expired", "-id").values("id")
-    KeptResults.objects.filter(id__in=newest_first[room_limits.kept_results_max :]).delete()
+    excess, _ = KeptResults.objects.filter(
+        id__in=newest_first[room_limits.kept_results_max :]
+    ).delete()
+    return old + excess > 0
