@@ -3,6 +3,7 @@
 #
 # It reads no address. `parley backup` and `parley restore` do that, and then run this script with a
 # path, or with --libpq and the variables LIBPQ_CONNINFO, LIBPQ_SERVICE and PGPASSWORD.
+# The exit status is 2 if it refuses its arguments, and 1 after any other failure.
 set -eu
 
 usage="usage: database.sh backup|backup-links|restore DATABASE FILE
@@ -10,6 +11,14 @@ DATABASE is the word docker, or the path of a SQLite file.
 For an address, export it as DATABASE_URL and type: parley backup|backup-links|restore FILE"
 
 die() { printf '%s\n' "$*" >&2; exit 1; }
+refuse() { printf '%s\n' "$*" >&2; exit 2; }
+
+# The shell would pass on the status of the program that has failed, such as psql's 3.
+finish() {
+    status=$?
+    [ -z "$scratch" ] || rm -rf "$scratch"
+    [ "$status" = 0 ] || exit 1
+}
 
 absolute() {
     case $1 in
@@ -182,41 +191,69 @@ restore_sqlite() {
 
 # --- The commands ------------------------------------------------------------------------------
 
-if [ $# != 3 ] || [ -z "$2" ] || [ -z "$3" ]; then die "$usage"; fi
+if [ $# != 3 ] || [ -z "$2" ] || [ -z "$3" ]; then refuse "$usage"; fi
 action=$1 database=$2 file=$(absolute "$3")
-case $action in backup | backup-links | restore) ;; *) die "$usage" ;; esac
+case $action in backup | backup-links | restore) ;; *) refuse "$usage" ;; esac
 case $database in docker | --libpq) kind=postgres ;; *) kind=sqlite ;; esac
 if [ "$database" = DATABASE_URL ] || { [ ! -f "$database" ] && looks_like_address "$database"; }; then
-    die "This script reads no address. Export it as DATABASE_URL and type: parley $action FILE"
+    refuse "This script reads no address. Export it as DATABASE_URL and type: parley $action FILE"
 fi
 if looks_like_address "$3" && [ ! -f "$file" ]; then
     if [ "$action" = restore ] || [ ! -d "${file%/*}/" ]; then
-        die "FILE looks like an address. It must be the path of the backup."
+        refuse "FILE looks like an address. It must be the path of the backup."
     fi
 fi
-[ ! -d "$file" ] || die "$file is a folder."
-[ ! "$file" -ef "$database" ] || die "$file is the database itself."
-[ ! -s "$file-wal" ] || die "$file is a database in use: a part of its data is in $file-wal."
+[ ! -d "$file" ] || refuse "$file is a folder."
+[ ! "$file" -ef "$database" ] || refuse "$file is the database itself."
+[ "$action-$kind" != backup-links-sqlite ] || refuse "backup-links needs PostgreSQL."
 
-# A new backup is written beside the old one, because only there does mv replace it in one step.
-if [ "$action" = restore ]; then scratch=$(mktemp -d); else scratch=$(mktemp -d "$file.XXXXXX"); fi
-trap 'rm -rf "$scratch"' EXIT
+# The path behind all symbolic links. A link that leads nowhere may mean that a disk is not mounted.
+if [ -L "$file" ] && [ ! -e "$file" ]; then refuse "The link $file leads to no file."; fi
+if [ -L "$file" ] && [ -f "$file" ]; then real=$(readlink -f "$file") || exit 1; else real=$file; fi
+[ ! -s "$real-wal" ] || refuse "$file is a database in use: a part of its data is in $real-wal."
+
+if [ "$action" = restore ]; then
+    way=read
+elif [ "$file" -ef /dev/fd/1 ]; then
+    way=output
+elif [ -p "$file" ]; then
+    way=pipe
+elif [ -f "$real" ] || [ ! -e "$file" ]; then
+    way=replace
+else
+    refuse "$file is neither a file nor a pipe."
+fi
+
+scratch=''
+trap finish EXIT
+# The pipe is opened first, so that its reader does not wait for ever if the backup fails.
+if [ "$way" = pipe ]; then exec 3>"$file"; fi
 trap 'exit 1' HUP INT TERM
+# A new backup is written beside the old one, because only there does mv replace it in one step.
+if [ "$way" = replace ]; then scratch=$(mktemp -d "$real.XXXXXX"); else scratch=$(mktemp -d); fi
 copy=$scratch/copy
 
 case $action-$kind in
 backup-postgres) dump_postgres --clean --if-exists ;;
 backup-links-postgres) dump_postgres --data-only --inserts --on-conflict-do-nothing -t playground_shortlink ;;
 backup-sqlite) dump_sqlite ;;
-backup-links-sqlite) die "backup-links needs PostgreSQL." ;;
 restore-*)
     cat "$file" >"$copy"
     "restore_$kind"
-    echo "Restored $file"
-    exit
     ;;
 esac
-chmod 600 "$copy"
-sync "$copy"
-mv -f "$copy" "$file"
-echo "Wrote $file"
+
+case $way in
+read) echo "Restored $file" ;;
+output) cat "$copy" ;; # a message would become a part of the backup
+pipe)
+    cat "$copy" >&3 || die "The reader of $file did not take the whole backup."
+    echo "Wrote $file"
+    ;;
+replace)
+    chmod 600 "$copy"
+    sync "$copy"
+    mv -f "$copy" "$real"
+    echo "Wrote $file"
+    ;;
+esac

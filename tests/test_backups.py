@@ -177,3 +177,42 @@ def test_a_backup_of_links_only_adds_the_missing_ones(operator: Operator):
     operator.sql("UPDATE playground_shortlink SET id = 'third' WHERE id = 'second'")
     assert operator.succeeds("restore")
     assert operator.links() == ["first", "second", "third"]
+
+
+@pytest.mark.parametrize(
+    "wrapping",
+    [
+        "mkdir disk; mv $1 disk/real; ln -s real disk/link; ln -s disk/link $1; COMMAND",
+        # Without a writer, the reader would wait for ever.
+        "mkdir disk; rm $1; mkfifo $1; timeout 60 cat $1 > disk/real & COMMAND && wait",
+        # This is how Linux defines /dev/stdout.
+        "mkdir disk; ln -sf /proc/self/fd/1 $1; COMMAND | cat > disk/real",
+        "mkdir disk; ln -sf /proc/self/fd/1 $1; COMMAND > disk/real",
+    ],
+    ids=["links", "pipe", "piped output", "redirected output"],
+)
+@pytest.mark.soak
+def test_a_backup_is_written_through_links_and_into_pipes(operator: Operator, wrapping: str):
+    line = wrapping.replace("COMMAND", operator.command("backup"))
+    done = operator.shell(line, operator.backup.name)
+    assert done.returncode == 0, done.stderr
+    assert operator.backup.is_symlink() or operator.backup.is_fifo()
+    assert b"Wrote" not in (operator.folder / "disk/real").read_bytes()
+    (operator.folder / "disk/real").replace(operator.backup)
+    operator.sql("DELETE FROM playground_shortlink")
+    assert operator.succeeds("restore")
+    assert operator.links() == ["first", "second"]
+
+
+@pytest.mark.soak
+def test_a_failed_backup_ends_its_pipe_without_a_byte(operator: Operator):
+    operator.sql("DROP TABLE playground_room")
+    line = f"rm $1; mkfifo $1; {operator.command('backup')} & timeout 60 cat $1 && wait $!"
+    done = operator.shell(line, operator.backup.name)
+    assert (done.returncode, done.stdout) == (1, "")
+
+
+@pytest.mark.soak
+def test_a_restore_that_the_database_rejects_exits_with_1(operator: Operator):
+    operator.backup.write_bytes(b"\xef\xbb\xbf" + operator.backup.read_bytes())
+    assert operator.shell(operator.command("restore")).returncode == 1

@@ -4,6 +4,7 @@ A recorder takes the place of pg_dump and psql, so nothing connects to these add
 """
 
 import os
+import socket
 import sqlite3
 from contextlib import closing
 from pathlib import Path
@@ -61,7 +62,7 @@ def test_the_client_gets_the_address_and_no_process_shows_a_secret(tmp_path, pat
 )
 def test_a_refusal_is_one_line_without_the_password(tmp_path, path, url, words, reason):
     done = parley("backup", url, *words, folder=tmp_path, PATH=path)
-    assert done.returncode and not done.stdout and not (tmp_path / "record").exists()
+    assert done.returncode == 2 and not done.stdout and not (tmp_path / "record").exists()
     assert reason in done.stderr and done.stderr.count("\n") == 1 and "Sec" not in done.stderr
 
 
@@ -71,7 +72,8 @@ def test_a_refusal_is_one_line_without_the_password(tmp_path, path, url, words, 
 )
 def test_the_script_names_the_command_for_an_address(tmp_path: Path, action: str, database: str):
     done = script(action, database, "file", folder=tmp_path)
-    assert done.returncode and f"parley {action} FILE" in done.stderr and "Sec" not in done.stderr
+    assert done.returncode == 2
+    assert f"parley {action} FILE" in done.stderr and "Sec" not in done.stderr
     assert not list(tmp_path.iterdir())
 
 
@@ -87,3 +89,39 @@ def test_an_address_of_sqlite_names_its_file(tmp_path: Path, url: str, name: str
     for one in (name, "again"):
         with closing(sqlite3.connect(tmp_path / one)) as opened:
             assert opened.execute("SELECT * FROM playground_room").fetchall() == [("kept",)]
+
+
+@pytest.fixture
+def rooms(tmp_path: Path) -> Path:
+    with closing(sqlite3.connect(tmp_path / "rooms")) as database:
+        database.execute("CREATE TABLE playground_room AS SELECT 'kept'")
+    return tmp_path / "rooms"
+
+
+def test_a_backup_renews_the_file_behind_a_link(tmp_path: Path, rooms: Path):
+    (tmp_path / "real").write_text("old", "ascii")
+    (tmp_path / "latest").symlink_to("real")
+    assert script("backup", rooms, "latest", folder=tmp_path).returncode == 0
+    assert (tmp_path / "latest").is_symlink()
+    assert b"kept" in (tmp_path / "real").read_bytes()
+
+
+@pytest.mark.parametrize("target", ["missing", "latest", "rooms", "in-use", "socket", "."])
+def test_a_link_to_what_cannot_hold_a_backup_is_refused(tmp_path, rooms, monkeypatch, target: str):
+    monkeypatch.chdir(tmp_path)  # a socket's path must be short
+    with socket.socket(socket.AF_UNIX) as listener:
+        listener.bind("socket")
+    for name in ("in-use", "in-use-wal"):
+        Path(name).write_text("data", "ascii")
+    Path("latest").symlink_to(target)
+    done = script("backup", rooms, "latest", folder=tmp_path)
+    assert (done.returncode, done.stderr.count("\n")) == (2, 1)
+    assert Path("latest").is_symlink() and Path("in-use").read_text("ascii") == "data"
+
+
+def test_a_missing_program_exits_with_1(tmp_path: Path, path: str):
+    (tmp_path / "pg_dump").write_text("#!/bin/sh\nexit 127\n", "ascii")
+    assert (
+        script("backup", "--libpq", "new", folder=tmp_path, PATH=path, LIBPQ_CONNINFO="").returncode
+        == 1
+    )
