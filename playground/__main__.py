@@ -21,6 +21,8 @@ from protocols.operating_system.shell import tolerate_code_page
 from protocols.own_file.loading import existing_file, names_file, names_folder
 
 PROGRAM: Final = "parley"
+REFUSED: Final = 2
+"""the exit status"""
 SERVE: Final = "serve"
 PUBLISH: Final = "publish"
 DELETE_SHORT_LINK: Final = "delete-short-link"
@@ -39,7 +41,17 @@ OTHER_COMMANDS: Final = COMMANDS | {
 def main(argv: Sequence[str] | None = None) -> int:
     """Run the command; return the exit status. Without a command it is `serve`."""
     tolerate_code_page()
-    words = list(sys.argv[1:] if argv is None else argv)
+    try:
+        return _run(list(sys.argv[1:] if argv is None else argv))
+    except SystemExit as left:
+        if not isinstance(left.code, str):
+            raise
+        # Python would exit with 1, which means a violation or a failed backup here.
+        sys.stderr.write(f"{left.code}\n")
+        return REFUSED
+
+
+def _run(words: list[str]) -> int:
     if words and words[0] in COMMANDS:
         return run_command(words, PROGRAM, _save_web_page)
     if words and words[0] == PUBLISH:

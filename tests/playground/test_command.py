@@ -1,10 +1,13 @@
 """The command `parley`, as far as it needs no server. tests/test_install.py starts one."""
 
+from pathlib import Path
+
 import pytest
 
 import protocols
 from playground.__main__ import main
 from protocols.__main__ import main as run_command
+from tests.support.database_script import parley
 
 
 def told(capsys: pytest.CaptureFixture[str], *words: str) -> tuple[int, str, str]:
@@ -57,3 +60,17 @@ def test_what_it_does_not_know_is_refused(
     status, _, error = told(capsys, *words)
     assert status == 2
     assert complaint in error
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize(
+    ("url", "words"),
+    [
+        ("no address", ["serve", "--no-browser"]),
+        ("no address", ["delete-short-link", "ABCD1234"]),
+        ("sqlite:///missing", ["delete-short-link", "ABCD1234"]),
+    ],
+)
+def test_an_operator_is_refused_with_status_2(tmp_path: Path, url: str, words: list[str]):
+    done = parley(words[0], url, *words[1:], folder=tmp_path, PARLEY_SECRET_KEY="of-this-test")
+    assert (done.returncode, done.stderr.count("\n")) == (2, 1), done.stderr

@@ -26,11 +26,16 @@ class Command(BaseCommand):
         link_id = store.read_id(options["link"])
         database = connection.settings_dict["NAME"]
         if connection.vendor == "sqlite" and not Path(database).exists():
-            raise CommandError(f"There is no database {database}. Set the server's DATABASE_URL.")
+            raise _refusal(f"There is no database {database}. Set the server's DATABASE_URL.")
         try:
             target = store.delete(link_id)
         except DatabaseError as error:
-            raise CommandError(f"Cannot use the database {database}: {error}") from error
+            raise _refusal(f"Cannot use the database {database}: {error}") from error
         if target is None:
-            raise CommandError(f"The database {database} has no short link {options['link']!r}.")
+            raise _refusal(f"The database {database} has no short link {options['link']!r}.")
         return f"Deleted /s/{link_id}, which led to {target}"
+
+
+def _refusal(reason: str) -> CommandError:
+    """One line and the exit status 2, as in the other commands of `parley`."""
+    return CommandError(" ".join(reason.split()), returncode=2)

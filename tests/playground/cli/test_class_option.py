@@ -1,6 +1,7 @@
 """`parley serve --class`: the address that it finds, what it says, and what the pages show."""
 
 import os
+import re
 import sys
 from pathlib import Path
 
@@ -67,16 +68,16 @@ def test_listen_chooses_one_address():
         ("--public https://parley.example", "Choose one"),
     ],
 )
-def test_options_that_contradict_it(words: str, told: str):
-    with pytest.raises(SystemExit, match=f"Parley cannot start: .*{told}"):
-        main(["serve", "--class", *words.split()])
+def test_options_that_contradict_it(words: str, told: str, capsys):
+    assert main(["serve", "--class", *words.split()]) == 2
+    assert re.match(f"Parley cannot start: .*{told}", capsys.readouterr().err)
 
 
 @pytest.mark.parametrize(("kept", "end"), [(1, "try again."), (4, "add --listen 198.51.100.1.")])
-def test_without_a_network(adapters: list[ifaddr.Adapter], kept: int, end: str):
+def test_without_a_network(adapters: list[ifaddr.Adapter], kept: int, end: str, capsys):
     del adapters[kept:]
-    with pytest.raises(SystemExit, match=f"found no network.*{end}$"):
-        main(["--class"])
+    assert main(["--class"]) == 2
+    assert re.search(f"found no network.*{end}$", capsys.readouterr().err)
 
 
 def named(*names: str) -> list[ifaddr.Adapter]:

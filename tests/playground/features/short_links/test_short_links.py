@@ -109,7 +109,7 @@ def test_two_workers_share_links_in_postgresql(statics: Path, tmp_path: Path):
         with ThreadPoolExecutor(8) as threads:
             (path,) = set(threads.map(lambda site: shorten(site, RAFT), sites * 4))
         assert [target_of(site, path) for site in sites] == [RAFT, RAFT]
-        assert [delete(site, path).returncode for site in sites] == [0, 1]
+        assert [delete(site, path).returncode for site in sites] == [0, 2]
         assert request(sites[1], path).status == 404
 
         postgres.halt()

@@ -113,7 +113,8 @@ def test_each_program_refuses_in_one_line_before_it_starts(command, name, url, t
         [sys.executable, "-m", *command.split()], cwd=ROOT, env=environment(tmp_path, **variables),
         capture_output=True, text=True, check=False, timeout=60,
     )  # fmt: skip
-    assert (done.returncode, done.stdout, done.stderr.count("\n")) == (1, "", 1)
+    status = 2 if command.startswith("playground ") else 1  # `parley`, or a worker
+    assert (done.returncode, done.stdout, done.stderr.count("\n")) == (status, "", 1)
     assert done.stderr.startswith(f"Parley cannot start: {name} ") and "Sec" not in done.stderr
 
 
