@@ -50,7 +50,7 @@ def room_moment(moment: LessonMoment) -> RoomMoment:
 
 def open_lesson(state: RoomState, lesson: StoredLesson | None, key: str) -> Body:
     """The change that opens a lesson at its introduction; an empty key closes the open lesson."""
-    if polls.is_open(state) and state.lesson is None:
+    if polls.is_open(state):
         raise errors.NotEnabled(polls.OPEN, polls.WAIT)
     if not key:
         return {"position": None, "visible": None}
@@ -62,8 +62,10 @@ def open_lesson(state: RoomState, lesson: StoredLesson | None, key: str) -> Body
 
 
 def go_to_step(state: RoomState, lesson: StoredLesson | None, number: int) -> Body:
-    """The change that shows a step and asks its question. It replaces any open question."""
+    """The change that shows a step and asks its question. Raises errors.Refused."""
     position, lesson = current(state, lesson)
+    if polls.is_open(state):
+        raise errors.NotEnabled(polls.OPEN, polls.WAIT)
     last = position.steps + 1
     if not 1 <= number <= last:
         raise errors.Malformed(f"There is no step {number}.", f"Choose one from 1 to {last}.")
@@ -110,10 +112,11 @@ def additions(state: RoomState, lesson: StoredLesson | None, kind: str, body: Bo
     if kind == "reveal" and question and body["question"] == position.since:
         outcome = question["options"][question["right"]]["moment"] or question["outcome"]
         added = _shown(room_moment(outcome)) if outcome else {}
-        added["position"] = asdict(replace(position, explained=True))
+        position = replace(position, explained=True)
+        added["position"] = asdict(position)
     shown: Body = {"scenario": state.scenario, "playhead": asdict(state.playhead), **body, **added}
     playhead = body if kind == "playhead" else shown["playhead"]
-    return added | {"visible": _visible(lesson, position.step, shown["scenario"], playhead)}
+    return added | {"visible": _visible(lesson, position, shown["scenario"], playhead)}
 
 
 def _sets_visible(state: RoomState, kind: str, body: Body) -> bool:
@@ -129,14 +132,15 @@ def _sets_visible(state: RoomState, kind: str, body: Body) -> bool:
     return kind in ("show", "playhead", "disclose") and not polls.is_open(state)
 
 
-def _visible(lesson: StoredLesson, number: int, scenario: str, playhead: Body) -> int | None:
-    """The events up to the next question about this run; None is all. A task needs the whole run,
-    and so does a host who plays it.
+def _visible(lesson: StoredLesson, at: LessonPosition, scenario: str, playhead: Body) -> int | None:
+    """The events up to the next question about this run; None is all. A withdrawn question counts,
+    because it may be asked again. A task needs the whole run, and so does a host who plays it.
     """
-    step = lesson.step(number)
+    step = lesson.step(at.step)
     if playhead["playing"] or (step and step["task"]):
         return None
-    asked = [one["moment"] for one in lesson.content["steps"][number:] if one["question"]]
+    done = at.step - 1 if step and not at.explained else at.step
+    asked = [one["moment"] for one in lesson.content["steps"][done:] if one["question"]]
     counts = [one["count"] or 0 for one in asked if one["scenario"] == scenario]
     return min((count for count in counts if count >= playhead["count"]), default=None)
 

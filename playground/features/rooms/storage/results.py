@@ -9,12 +9,12 @@ from playground.features.rooms.storage.lessons import TaskResult, positions, tas
 
 def all_results(room: int, removed: list[int]) -> list[votes.Result | TaskResult]:
     """In the order in which they were shown. Passing through a lesson's step asks its question, so
-    such a question is left out if nobody voted and nobody withdrew it.
+    such a question is left out if nobody voted.
     """
     found: list[votes.Result | TaskResult] = [
         one
         for one in votes.results(room, removed)
-        if one.body["made"] != "lesson" or one.withdrawn or any(map(any, one.rounds))
+        if one.body["made"] != "lesson" or any(map(any, one.rounds))
     ]
     found += task_results(room, removed)
     return sorted(found, key=lambda one: one.number)

@@ -131,11 +131,22 @@ def results(room: int, removed: Iterable[int], number: int | None = None) -> lis
 
 
 def _withdrawn(room: int) -> set[int]:
-    """The numbers of the questions that a host has put away without revealing them."""
-    rows = Change.objects.filter(room_id=room, kind__in=("phase", "reveal", "unmask"))
-    bodies = [(kind, json.loads(body)) for kind, body in rows.values_list("kind", "body")]
-    put_away = {body["question"] for kind, body in bodies if body.get("to") == "done"}
-    return put_away - {body.get("question") for kind, body in bodies if kind != "phase"}
+    """The numbers of the questions that have ended without a reveal. The end of a game ends its
+    vote, and up to release 2.0.0 a lesson's step ended any open question.
+    """
+    kinds = ("phase", "reveal", "unmask", "step", "endgame")
+    rows = Change.objects.filter(room_id=room, kind__in=kinds)
+    revealed, put_away, last_left = set(), set(), 0
+    for revision, kind, text in rows.values_list("revision", "kind", "body"):
+        body = json.loads(text)
+        if kind in ("reveal", "unmask"):
+            revealed.add(body.get("question"))
+        elif kind != "phase":
+            last_left = max(last_left, revision)
+        elif body["to"] == "done":
+            put_away.add(body["question"])
+    left = Poll.objects.filter(room_id=room, number__lt=last_left).values_list("number", flat=True)
+    return {*put_away, *left} - revealed
 
 
 Rows = list[tuple[int, int, int]]

@@ -4,6 +4,7 @@ import { nextAction } from "./next-action.js";
 import { isTaskOpen, taskProgress } from "./step-content.js";
 import { createSaveResults } from "../polls/save-results.js";
 import { isOpen } from "../state.js";
+import { withdrawFirst } from "../withdraw-first.js";
 import { post } from "../../lesson/load.js";
 import { button, el, fill, set, setText, show } from "../../ui/dom.js";
 
@@ -12,7 +13,8 @@ import { button, el, fill, set, setText, show } from "../../ui/dom.js";
 /** @param {import("../types.js").Parts} parts @param {() => Page | null} currentPage
  * @param {HTMLElement} countdown its control */
 export function createHostControls({ stage, place, socket }, currentPage, countdown) {
-  const back = button({ class: "button" }, () => socket.command({ step: (place.state?.lesson?.step ?? 0) - 1 }), "Back");
+  const back = button({ class: "button" },
+    () => withdrawFirst({ place, socket }, { step: (place.state?.lesson?.step ?? 0) - 1 }, "go back"), "Back");
   const next = el("button", { type: "button", class: "button button-main", id: "lesson-next" });
   const solved = el("p", { class: "question-count", role: "status" });
   const [hint, notes, runs] = [el("span"), el("div"), el("div")];

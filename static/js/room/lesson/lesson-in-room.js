@@ -7,7 +7,7 @@ import { stepSlide } from "./step-slide.js";
 import { createStudentTask } from "./student-task.js";
 import { createCountdown } from "../polls/countdown.js";
 import { showOnProjector } from "../projector/slide.js";
-import { isPlayed } from "../state.js";
+import { isOpen, isPlayed } from "../state.js";
 import { createMarks } from "../../lesson/marks.js";
 import { namesIn } from "../../lesson/spans.js";
 import { chooseView } from "../../lesson/step-look.js";
@@ -57,7 +57,8 @@ export function createLesson(parts, fragment) {
   function draw() {
     opener?.openFromAddress();
     const { state } = place;
-    if (host && !place.idle && wasInLobby && !state?.lobby && state?.lesson?.step === 0) socket.command({ step: 1 });
+    const hasBegun = wasInLobby && !state?.lobby && !isOpen(state);
+    if (host && !place.idle && hasBegun && state?.lesson?.step === 0) socket.command({ step: 1 });
     wasInLobby = Boolean(state?.lobby);
     if (!state?.lesson || place.over || place.game || isPlayed(state)) return clear();
     requestPage();

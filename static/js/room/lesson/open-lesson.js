@@ -1,4 +1,5 @@
 // How a host opens a lesson in a room: from the address, by dropping or pasting it, or in a dialog.
+import { withdrawFirst } from "../withdraw-first.js";
 import { decodeSource } from "../../editor/source-link.js";
 import { looksLikeLesson, markdownIn } from "../../lesson/link.js";
 import { post, problemsOf, readLesson, tourMarkdown } from "../../lesson/load.js";
@@ -31,7 +32,7 @@ export function createLessonOpener({ stage, place, socket }, fragment) {
       const { key } = await post(`/room/${place.code}/lesson`, content, { "Parley-Seat": place.me?.token ?? "" });
       dialog?.close();
       // The lesson that is open already keeps its place.
-      if (key !== place.state?.lesson?.key) socket.command({ lesson: key });
+      if (key !== place.state?.lesson?.key) withdrawFirst({ place, socket }, { lesson: key }, "open the tour");
     } catch (error) {
       showProblem("This tour cannot be opened", ...problemsOf(error).map(withLine));
     } finally {
@@ -62,9 +63,10 @@ export function createLessonOpener({ stage, place, socket }, fragment) {
       el("div", { class: "dialog-head" }, el("h2", {}, "Tour"),
         closeButton("button-quiet")),
       titles.length > 0 && el("section", {}, el("h3", {}, "Go to a step"),
-        choices(titles.map((title, index) => commandButton(`${index + 1}. ${title}`, { step: index + 1 }, "lesson-choice"))),
-        el("p", { class: "room-buttons" }, commandButton("Results", { step: titles.length + 1 }),
-          commandButton("Close the tour", { lesson: "" }))),
+        choices(titles.map((title, index) =>
+          commandButton(`${index + 1}. ${title}`, { step: index + 1 }, `go to step ${index + 1}`, "lesson-choice"))),
+        el("p", { class: "room-buttons" }, commandButton("Results", { step: titles.length + 1 }, "show the results"),
+          commandButton("Close the tour", { lesson: "" }, "close the tour"))),
       el("div", { class: "lesson-tracks" }, ...tracks().map(({ title, tours }) =>
         el("section", {}, el("h3", {}, title), choices(tours.map(tourButton))))),
       el("section", {}, el("h3", {}, "Your own tour"),
@@ -75,10 +77,11 @@ export function createLessonOpener({ stage, place, socket }, fragment) {
   const tourButton = ({ name, title, steps }) => button({ class: "lesson-choice" }, () => upload(tourMarkdown(name)),
     el("span", {}, title), el("small", {}, `${steps} min`));
 
-  /** @param {string} label @param {import("../../connection/reconnecting-socket.js").What} command */
-  const commandButton = (label, command, look = "button button-small") => button({ class: look }, () => {
-    socket.command(command);
+  /** @param {string} label @param {import("../../connection/reconnecting-socket.js").What} command
+   * @param {string} action as `withdrawFirst` takes it */
+  const commandButton = (label, command, action, look = "button button-small") => button({ class: look }, () => {
     dialog?.close();
+    withdrawFirst({ place, socket }, command, action);
   }, label);
 
   /** Does nothing until the host has a seat, and nothing a second time. */

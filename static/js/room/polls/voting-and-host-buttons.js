@@ -7,6 +7,7 @@ import { questionSlide } from "./question-slide.js";
 import { isEverybody, NEXT_PHASES, openVote } from "./status-texts.js";
 import { showOnProjector } from "../projector/slide.js";
 import { isOpen, isPlayed } from "../state.js";
+import { WITHDRAWING } from "../withdraw-first.js";
 import { goesOn } from "../../player/live.js";
 import { confirmThen } from "../../ui/confirm-dialog.js";
 import { button, byId, set } from "../../ui/dom.js";
@@ -24,11 +25,7 @@ const ENDS = {
     text: "The whole class sees the answer, and nobody can vote on this question any more.",
     act: "Reveal the answer", stay: "Keep the question open",
   },
-  done: {
-    title: "Withdraw the question?",
-    text: "The question closes for the whole class without its answer and cannot be opened again.",
-    act: "Withdraw the question", stay: "Keep the question open",
-  },
+  done: WITHDRAWING,
 };
 
 /** @param {Parts} parts */

@@ -156,10 +156,26 @@ def test_a_teacher_gives_a_prepared_lesson_from_the_lobby_to_the_results(
 
     go_on(host, "Next step")
     expect(headline).to_have_text("Who attacks?")
+    vote(phone, "Only")
+
+    # No other control ends the vote or gives its answer without asking.
+    lesson.desk().get_by_role("button", name="Save all results").click()
+    confirm(teacher, "Not yet")
+    teacher.keyboard.press("Escape")
+    for action in ("Close the tour", "Results"):
+        teacher.locator('[data-key="lesson"]').click()
+        teacher.get_by_role("dialog").get_by_role("button", name=action).click()
+        confirm(teacher, "Keep the question open")
+    expect(asked(phone)).to_contain_text("Your choice is in")
+    teacher.locator(".lesson-navigation").get_by_role("button", name="Back").click()
+    confirm(teacher, "Withdraw the question")
+    expect(headline).to_have_text("The order")
+    go_on(host, "Next step")
+
+    vote(phone, "Both")
     teacher.get_by_role("combobox", name="Countdown").select_option("2:00")
     for stage in (screen, phone):
         expect(stage.page.get_by_role("timer")).to_have_text(re.compile(r"\d:\d\d"))
-    vote(phone, "Both")
     go_on(host, "Close the vote and discuss")
     expect(screen.page.get_by_role("timer")).to_have_count(0)
     go_on(host, "Vote again")
@@ -199,8 +215,8 @@ def test_a_teacher_gives_a_prepared_lesson_from_the_lobby_to_the_results(
     expect(panel(host)).to_contain_text("1 of 1 solved it")
     go_on(host, "Show the results")
     cells = teacher.locator(".lesson-results td")
-    expect(cells).to_have_text(["0 of 1", "1 of 1", *["1 solved it"] * 3])
-    assert [row[5] for row in saved_results(teacher)] == ["vote 1", "1", "0", "1", "1", "1"]
+    expect(cells).to_have_text(["Withdrawn", "0 of 1", "1 of 1", *["1 solved it"] * 3])
+    assert [row[5] for row in saved_results(teacher)] == ["vote 1", *"0110111"]
 
     # nginx refuses the next lesson by itself, and the page still names the limit.
     teacher.locator('[data-key="lesson"]').click()

@@ -3,6 +3,8 @@
 import asyncio
 import csv
 import json
+import sqlite3
+from contextlib import closing
 from io import StringIO
 from pathlib import Path
 from typing import Any
@@ -143,6 +145,7 @@ async def test_two_workers_and_a_restart_keep_the_lesson(two_workers: list[Site]
         await open_lesson(host)
         asked = await change(host, student, step=2)
         await student.do(vote={"question": asked, "round": 1, "option": 1, "at": 1})
+        await change(host, phase={"question": asked, "to": "reveal"})
         task = await change(host, student, step=3)
         forbidden = f"{SOLUTION}&do=copy:a~b.Attack"
         for scenario in (TASK, "two-generals/?r=3&do=drop:a~b.Ack", forbidden, SOLUTION, SOLUTION):
@@ -165,7 +168,9 @@ async def test_two_workers_and_a_restart_keep_the_lesson(two_workers: list[Site]
         assert (late.state.found, late.state.deadline) == (True, 0)
         assert "refusal" in await late.do(solve={"since": task, "scenario": SOLUTION})
 
-        for step in (2, 3, 5):  # going back adds no rows
+        again = await change(device, step=2)  # going back adds no rows
+        await change(device, phase={"question": again, "to": "done"})
+        for step in (3, 5):
             await change(device, step=step)
         question, solved = (await page(device))["results"]
         assert (question["right"], question["votes"], solved["solved"]) == ([1, 0], [1, 0], 1)
@@ -185,7 +190,9 @@ async def test_a_withdrawn_question_never_shows_its_answer(site: Site):
         await open_lesson(host)
         asked = await change(host, student, step=2)
         await student.do(vote={"question": asked, "round": 1, "option": 1, "at": 1})
-        await change(host, phase={"question": asked, "to": "done"})
+        curtain = student.state.curtain
+        await change(host, student, phase={"question": asked, "to": "done"})
+        assert student.state.curtain == curtain, "the teacher may go back and ask it again"
         explanation = await host.do(disclose={"since": asked, "explained": True})
         await change(host, projector, step=5)
 
@@ -195,6 +202,39 @@ async def test_a_withdrawn_question_never_shows_its_answer(site: Site):
         rows = csv.DictReader(StringIO((await host.do(results=True))["results"]["text"]))
         marks = [(row["right"], row["withdrawn"], row["vote 1"]) for row in rows]
         assert marks == [("", "", "0"), ("yes", "", "0"), ("", "yes", "0"), ("", "yes", "1")]
+
+
+async def test_no_move_in_a_tour_ends_an_open_question(site: Site):
+    host, student, _ = await room_at(site.url, site.url)
+    async with people(host, student):
+        await open_lesson(host)
+        other = (await upload(host, LESSON.replace(b"get lost", b"vanish")))["key"]
+        asked = await change(host, student, step=2)
+        moves = [{"step": number} for number in (1, 2, 3, 5)] + [{"lesson": ""}, {"lesson": other}]
+        for phase in ("discuss", "vote2", "reveal"):
+            for move in moves:
+                answer = await host.do(**move)
+                assert answer.get("refusal", {}).get("sentence") == "A question is open.", move
+            await change(host, phase={"question": asked, "to": phase})
+        await change(host, step=1)
+
+
+async def test_a_question_that_an_earlier_release_left_for_a_step_is_withdrawn(site: Site):
+    host, student, projector = await room_at(site.url, site.url)
+    async with people(host, student, projector):
+        await open_lesson(host)
+        asked = await change(host, student, step=2)
+        await student.do(vote={"question": asked, "round": 1, "option": 1, "at": 1})
+        left = await change(host, phase={"question": asked, "to": "done"})
+        await change(host, projector, step=5)
+        with closing(sqlite3.connect(site.log.with_suffix(".sqlite3"))) as database, database:
+            # Release 2.0.0 logged only the step.
+            blank = "UPDATE playground_change SET kind = 'gather' WHERE revision = ? AND room_id ="
+            room = "(SELECT id FROM playground_room WHERE code = ?)"
+            assert database.execute(f"{blank} {room}", (left, host.code)).rowcount == 1
+
+        (shown,) = (await page(projector))["results"]
+        assert (shown["answer"], shown["withdrawn"]) == ("", True)
 
 
 @pytest.mark.soak

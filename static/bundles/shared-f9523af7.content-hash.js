@@ -1,0 +1,2 @@
+//# allFunctionsCalledOnLoad
+import{a as i}from"./shared-e0910364.content-hash.js";import{a as r}from"./shared-8bb01f2e.content-hash.js";var a={title:"Withdraw the question?",text:"The question closes for the whole class without its answer, and nobody can vote on it any more.",act:"Withdraw the question",stay:"Keep the question open"};function d({place:{state:e},socket:t},o,s){let n=i(e)&&e?.question;if(!n)return void t.command(o);r({...a,title:`Withdraw the question and ${s}?`},()=>{t.command({phase:{question:n.number,to:"done"}}),t.command(o)})}export{a,d as b};
