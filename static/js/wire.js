@@ -1535,13 +1535,14 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * How many have voted in this round, but not what. Round 0: how many have solved the task of
  * the lesson's step that began at the revision `question`. During the accusations of a game,
  * `question` is its number, and nodes are counted. `away`: in a game, how many of those are not
- * connected.
+ * connected. `closing`: a host at this worker has ended the round, and the last votes are awaited.
  *
  * @typedef {object} RoomPoll
  * @property {number} question
  * @property {number} round
  * @property {number} voted
  * @property {number} away
+ * @property {boolean} closing
  */
 
 /**

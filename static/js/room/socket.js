@@ -67,6 +67,7 @@ import { CLOSE_CODES } from "../wire.js";
  */
 
 const ABOUT_QUESTIONS = /** @type {const} */ (["ideas", "poll", "ballot", "tally", "results", "page", "verdict", "offer"]);
+const CLOSING = ["phase", "unmask", "endgame"];
 const SEEN_MS = 1_000;
 /** A quarter of the server's window (`run_window_bytes`), so that it never waits for the timer. Its rate limits
  * allow for these acknowledgements: see `room_seen_chars`. */
@@ -105,7 +106,8 @@ export function createRoomSocket(options) {
     unsaved: createUnsavedCommands(line, options.showUnsaved ?? showUnsavedNotice),
   };
   return {
-    command: room.unsaved.command,
+    /** Returns the command's id. @param {What} what */
+    command: (what) => repeated(line.client.pending, what)?.id ?? room.unsaved.command(what),
     /** Tells whether a command of this name has no answer yet. @param {string} name */
     awaits: (name) => line.client.pending.some((one) => name in one),
     now: () => Date.now() + room.clock,
@@ -116,6 +118,11 @@ export function createRoomSocket(options) {
     },
   };
 }
+
+/** Closing a vote takes a second, in which a teacher may press the button again.
+ * @param {Command[]} pending @param {What} what */
+const repeated = (pending, what) =>
+  pending.find((one) => CLOSING.some((name) => name in what && JSON.stringify(one[name]) === JSON.stringify(what[name])));
 
 /** @param {Room} room */
 const joining = ({ options, epoch, written, state, isOld }) => ({

@@ -40,7 +40,8 @@
  * @typedef {object} Parts
  * @property {Stage} stage
  * @property {Place} place
- * @property {{command: (what: import("../connection/reconnecting-socket.js").What) => string, now: () => number}} socket
+ * @property {{command: (what: import("../connection/reconnecting-socket.js").What) => string,
+ *   awaits: (name: string) => boolean, now: () => number}} socket
  * @property {import("./stage-in-room.js").Reins} reins
  */
 /** @typedef {Parts & {put: (patch: Partial<Place>) => void}} PollParts */

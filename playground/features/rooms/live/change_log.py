@@ -17,6 +17,7 @@ from playground.features.rooms.live.hub import Hub
 from playground.features.rooms.live.live_room import LiveRoom
 from playground.features.rooms.model import room_limits
 from playground.features.rooms.model.commands import UNCHANGED, Decision, Request, decide
+from playground.features.rooms.model.polls import closes_round
 from playground.features.rooms.model.refusals import no_room
 from playground.features.rooms.storage import store
 from playground.features.rooms.storage.store import Outcome
@@ -35,6 +36,8 @@ async def append(hub: Hub, room: LiveRoom, asked: Request) -> int:
     In one process commands for a room wait for each other, so only other processes can be first. A
     command that is sent again with the same id gets the same answer.
     """
+    if closes_round(room.state, asked.name, asked.wanted):
+        await _await_last_votes(hub, room)
     began = perf_counter()
     change_id = f"{asked.seat.number}:{asked.command.id}"
     async with room.appending:
@@ -48,6 +51,16 @@ async def append(hub: Hub, room: LiveRoom, asked: Request) -> int:
                 return revision
             await _out_of_step(tried)
     raise busy()
+
+
+async def _await_last_votes(hub: Hub, room: LiveRoom) -> None:
+    room.closing = True
+    if room.seen_poll:
+        room.polled(room.seen_poll)
+    try:
+        await room.votes.await_last_votes(hub.database)
+    finally:
+        room.closing = False  # the change that follows tells the hosts, or else the next count
 
 
 async def append_due(

@@ -14,6 +14,7 @@ from typing import Protocol
 
 import msgspec
 
+from playground.features.rooms.live.vote_batches import VoteBatches
 from playground.features.rooms.model import room_limits
 from playground.features.rooms.model.frames import changes_text, write
 from playground.features.rooms.model.game.state import GameState, fold_game, public_change
@@ -70,6 +71,8 @@ class LiveRoom:
         self.seen_crowd: RoomCrowd | None = None
         self.poll_text: str | None = None
         self.seen_poll: RoomPoll | None = None
+        self.votes = VoteBatches(row.id)
+        self.closing = False  # the open round waits for its last votes
         self.appending = asyncio.Lock()
         self.pace = TokenBucket(
             room_limits.room_per_second, room_limits.room_per_second, monotonic()
@@ -144,6 +147,7 @@ class LiveRoom:
 
     def polled(self, poll: RoomPoll) -> None:
         """Set how many have voted; hosts are told if that has changed."""
+        poll = msgspec.structs.replace(poll, closing=self.closing)
         if poll != self.seen_poll:
             self.seen_poll, self.poll_text = poll, write(poll=poll)
             self.wake()

@@ -1,4 +1,4 @@
-"""Counts the viewers of a room over all processes, their votes and solutions, for its hosts.
+"""Counts the viewers of a room over all processes, for its hosts.
 
 Each process writes the number of its own viewers to the database. Processes with a host or a game
 add them up, and read from the stored seats who else has joined. The numbers may be a second old.
@@ -20,10 +20,9 @@ from playground.features.rooms.live.game_clock import pass_turns
 from playground.features.rooms.live.hub import Hub
 from playground.features.rooms.live.live_room import LiveRoom
 from playground.features.rooms.model import room_limits
-from playground.features.rooms.model.poll_shapes import ROUNDS, RoomPoll
 from playground.features.rooms.model.presence import NOBODY, RoomCrowd, add_up, with_away
 from playground.features.rooms.model.state import Seated
-from playground.features.rooms.storage import lessons, store, votes
+from playground.features.rooms.storage import store
 from playground.infrastructure.database.refusals import Busy
 from protocols import errors
 
@@ -50,7 +49,6 @@ class PresenceCounter:
                 rooms = list(self.hub.rooms.values())
                 await self._write(rooms)
                 await self._read([room for room in rooms if room.has_host or room.state.game])
-                await self._count_votes([room for room in rooms if room.has_host])
                 await self._pass_turns([room for room in rooms if room.state.game])
             except Busy:
                 pass
@@ -107,26 +105,3 @@ class PresenceCounter:
             if len(counts) == ABSENT_COUNTS and (absent := set.intersection(*counts)):
                 with suppress(errors.Refused):  # the next count tries again
                     await pass_turns(self.hub, room, absent, set(crowd.seats))
-
-    async def _count_votes(self, rooms: list[LiveRoom]) -> None:
-        """Once a second at most, however many people vote in it."""
-        for room in rooms:
-            question = room.state.question
-            now = ROUNDS.get(question.phase) if question else None
-            if question and now:
-                about = (room.row.id, question.number, now, room.state.removed)
-                voted = await self.hub.database.run(votes.count_votes, *about)
-                away = 0
-                if room.state.game and room.seen_crowd and room.seen_crowd.away:
-                    gone = [*room.state.removed, *room.seen_crowd.away]
-                    about = (room.row.id, question.number, now, gone)
-                    away = max(0, voted - await self.hub.database.run(votes.count_votes, *about))
-                room.polled(RoomPoll(question.number, now, voted, away))
-            elif (play := room.play) and room.state.game:
-                absent = set((room.seen_crowd or NOBODY).away)
-                away = sum(absent.issuperset(play.cast[node]) for node in play.accusations)
-                room.polled(RoomPoll(play.number, 0, len(play.accusations), away))
-            elif (at := room.state.lesson) and not question:
-                task = (room.row.id, at, room.state.removed)
-                solved = await self.hub.database.run(lessons.count_solved, *task)
-                room.polled(RoomPoll(at.since, 0, solved))

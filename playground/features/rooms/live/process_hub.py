@@ -8,6 +8,7 @@ from weakref import WeakKeyDictionary
 from playground.features.rooms.live.game_clock import keep_time
 from playground.features.rooms.live.hub import Hub
 from playground.features.rooms.live.presence_counter import PresenceCounter
+from playground.features.rooms.live.vote_counter import keep_counting
 from playground.features.rooms.live.wake_ups import wake_ups
 from playground.infrastructure.database.database_threads import the_database
 
@@ -21,5 +22,5 @@ def the_hub() -> Hub:
     loop = asyncio.get_running_loop()
     if loop not in _hubs:
         hub = _hubs[loop] = Hub(the_database(), wake_ups())
-        hub.start(PresenceCounter(hub).keep(), keep_time(hub))
+        hub.start(PresenceCounter(hub).keep(), keep_counting(hub), keep_time(hub))
     return _hubs[loop]

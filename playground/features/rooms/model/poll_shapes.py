@@ -88,7 +88,7 @@ class RoomVote(Struct, forbid_unknown_fields=True, frozen=True):
 
     question: Annotated[int, Meta(ge=1)]
     round: Annotated[int, Meta(ge=1, le=2)]
-    option: Annotated[int, Meta(ge=0)]  # a game has one for each node; `check_vote` bounds it
+    option: Annotated[int, Meta(ge=0)]  # a game has one for each node; `polls.accepts` bounds it
     at: Annotated[int, Meta(ge=0, lt=2**53)]
 
 
@@ -135,13 +135,14 @@ class RoomPoll(Struct, frozen=True):
     """How many have voted in this round, but not what. Round 0: how many have solved the task of
     the lesson's step that began at the revision `question`. During the accusations of a game,
     `question` is its number, and nodes are counted. `away`: in a game, how many of those are not
-    connected.
+    connected. `closing`: a host at this worker has ended the round, and the last votes are awaited.
     """
 
     question: int
     round: int
     voted: int
     away: int = 0
+    closing: bool = False
 
 
 class RoomResults(Struct, frozen=True):

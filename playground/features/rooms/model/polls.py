@@ -16,6 +16,8 @@ from playground.features.rooms.model.poll_shapes import ROUNDS, RoomAsk, RoomPha
 from playground.features.rooms.model.state import RoomState
 from protocols import Scenario, errors, parse
 
+Ballot = dict[int, RoomVote]
+"""What a seat has chosen in the rounds of one question, by round."""
 AFTER: Final[dict[str, frozenset[str]]] = {
     "vote1": frozenset({"discuss", "reveal"}),
     "discuss": frozenset({"vote2", "reveal"}),
@@ -83,17 +85,47 @@ def forbid_leaving(state: RoomState, kind: str, body: dict[str, Any]) -> None:
         raise errors.NotEnabled(OPEN, WAIT)
 
 
-def check_vote(state: RoomState, vote: RoomVote) -> None:
-    """Raises errors.Refused for a vote that does not belong to the open round."""
+def open_round(state: RoomState) -> int:
+    """The round in which the class votes now; 0 is none."""
+    return ROUNDS.get(state.question.phase, 0) if state.question else 0
+
+
+def closes_round(state: RoomState, name: str, wanted: Any) -> bool:
+    """Whether the command `name` with the argument `wanted` would end the open round."""
     question = state.question
-    if question is None or question.number != vote.question:
-        raise errors.NotEnabled("This question is not open any more.")
-    if ROUNDS.get(question.phase) != vote.round:
-        raise vote_closed()
+    if question is None or not open_round(state):
+        return False
+    if name == "phase":
+        return bool(wanted.question == question.number and wanted.to != "vote2")
+    in_tour = state.lesson is not None and name in ("step", "lesson")
+    return in_tour or name in ("unmask", "endgame", "close")
+
+
+def accepts(state: RoomState, vote: RoomVote) -> bool:
+    """Whether the vote's round is open. Raises errors.Refused for an impossible vote."""
+    question = state.question
+    if vote.question > state.revision:
+        raise errors.NotEnabled("This question has not been asked.")
+    if question is None or (question.number, open_round(state)) != (vote.question, vote.round):
+        return False
     if vote.option >= len(question.options):
         raise errors.Malformed("There is no such option.")
+    return True
 
 
-def vote_closed() -> errors.NotEnabled:
-    """The refusal of a vote that came too late."""
-    return errors.NotEnabled("This vote is closed.", "Your earlier choice counts.")
+def is_stored(vote: RoomVote, ballot: Ballot) -> bool:
+    """Whether the ballot has this vote, or a later one of the same round."""
+    return vote.round in ballot and ballot[vote.round].at >= vote.at
+
+
+def check_stored(vote: RoomVote, ballot: Ballot) -> None:
+    """Raises NotEnabled, with what counts instead, if the vote came after its round had closed."""
+    if is_stored(vote, ballot):
+        return
+    if vote.round not in ballot:
+        raise errors.NotEnabled("Your vote arrived after the close and does not count.")
+    earlier = chr(ord("A") + ballot[vote.round].option)
+    raise errors.NotEnabled(
+        "Your new choice arrived after the close and does not count.",
+        f"Your earlier choice, {earlier}, counts.",
+    )

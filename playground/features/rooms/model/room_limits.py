@@ -100,6 +100,12 @@ options_max: Final = 6
 """options of a question"""
 reason_chars: Final = 500
 """characters of the sentence that says why the answer is right"""
+closing_seconds: Final = 1.0
+"""seconds for which votes still count after a host has asked to close their round"""
+vote_batch_seconds: Final = 0.1
+"""seconds between two writes of a room's votes at least"""
+vote_count_seconds: Final = 0.5
+"""seconds between two counts of the votes for hosts and projectors"""
 polls_max: Final = 200
 """questions asked in one room"""
 players_max: Final = 300

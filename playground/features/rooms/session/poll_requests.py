@@ -12,6 +12,7 @@ from playground.features.rooms.live.live_room import LiveRoom
 from playground.features.rooms.model import room_limits
 from playground.features.rooms.model.frames import RoomCommand, write
 from playground.features.rooms.model.poll_shapes import (
+    ROUNDS,
     RoomBallot,
     RoomEvidence,
     RoomIdea,
@@ -20,7 +21,7 @@ from playground.features.rooms.model.poll_shapes import (
     RoomTally,
     RoomVote,
 )
-from playground.features.rooms.model.polls import check_vote, vote_closed
+from playground.features.rooms.model.polls import Ballot, accepts, check_stored
 from playground.features.rooms.model.refusals import REMOVED, no_room
 from playground.features.rooms.session.finished_run import branch_of_class
 from playground.features.rooms.storage import votes
@@ -119,27 +120,32 @@ def _idea(shown: Run, offer: Offer) -> RoomIdea:
 
 
 async def _vote(hub: Hub, room: LiveRoom, seat: int, command_id: str, vote: RoomVote) -> RoomBallot:
-    """Answered once the vote is in the database, and so certainly counted."""
-    question = room.state.question
-    if question is None or question.number < vote.question:
+    """The database decides the answer, also after the close: this vote may have been sent again,
+    because the answer to the first attempt was lost.
+    """
+    if vote.question > room.state.revision:
         await hub.refresh(room)  # asked at another worker a moment ago
     if seat in room.state.removed:
         raise REMOVED
     if room.state.closed:
         raise no_room()
-    check_vote(room.state, vote)
-    chosen = await hub.database.run(votes.cast, room.row.id, seat, vote)
-    if chosen is None:
-        raise vote_closed()
-    return RoomBallot(command_id, vote.question, chosen)
+    if accepts(room.state, vote):
+        room.votes.add(seat, vote)
+    ballot = await room.votes.ballot(hub.database, votes.Voter(vote.question, seat))
+    check_stored(vote, ballot)
+    return RoomBallot(command_id, vote.question, _chosen(ballot))
 
 
 async def _ballot(hub: Hub, room: LiveRoom, seat: int, command_id: str) -> RoomBallot:
     question = room.state.question
     if question is None:
         return RoomBallot(command_id, 0, [])
-    chosen = await hub.database.run(votes.ballot, room.row.id, question.number, seat)
-    return RoomBallot(command_id, question.number, chosen)
+    ballot = await room.votes.ballot(hub.database, votes.Voter(question.number, seat))
+    return RoomBallot(command_id, question.number, _chosen(ballot))
+
+
+def _chosen(ballot: Ballot) -> list[int | None]:
+    return [ballot[now].option if now in ballot else None for now in ROUNDS.values()]
 
 
 async def _tally(hub: Hub, room: LiveRoom, command_id: str) -> RoomTally:

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import json
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable, Mapping
 from typing import Any, NamedTuple
 
 from django.db import transaction
@@ -17,10 +17,18 @@ from django.db import transaction
 from playground.features.rooms.model import room_limits
 from playground.features.rooms.model.commands import Decision
 from playground.features.rooms.model.poll_shapes import ROUNDS, RoomVote
+from playground.features.rooms.model.polls import Ballot, is_stored
 from playground.models import Change, Poll, Vote
 from protocols import errors
 
 SECRETS = ("answer", "because", "evidence", "verdict")
+
+
+class Voter(NamedTuple):
+    """A seat in the votes on one question."""
+
+    question: int
+    seat: int
 
 
 class Result(NamedTuple):
@@ -86,26 +94,44 @@ def _revealed(room: int, body: dict[str, Any]) -> dict[str, Any]:
     return {"question": number, **_secrets(asked), "rounds": rounds}
 
 
-def cast(room: int, seat: int, vote: RoomVote) -> list[int | None] | None:
-    """Store a vote; what the seat has chosen in both rounds. None if the round is closed."""
+def cast(
+    room: int, votes: Mapping[tuple[Voter, int], RoomVote], asking: Collection[Voter]
+) -> dict[Voter, Ballot]:
+    """Store those votes whose round is open, unless their voter has a later one there. Returns the
+    ballots of these voters and of those who are `asking`. `votes` are keyed by voter and round.
+    """
+    voters = {*asking, *(voter for voter, _ in votes)}
+    if not votes:
+        return _ballots(room, voters)
     with transaction.atomic():
-        polls = Poll.objects.select_for_update().filter(room_id=room, number=vote.question)
-        if polls.values_list("round", flat=True).first() != vote.round:
-            return None
-        which = {"room_id": room, "number": vote.question, "round": vote.round, "seat": seat}
-        before = Vote.objects.filter(**which).values_list("at", flat=True).first()
-        if before is None:
-            Vote(**which, option=vote.option, at=vote.at).save(force_insert=True)
-        elif before < vote.at:
-            Vote.objects.filter(**which).update(option=vote.option, at=vote.at)
-    return ballot(room, vote.question, seat)
+        numbers = {vote.question for vote in votes.values()}
+        polls = Poll.objects.select_for_update().filter(room_id=room, number__in=numbers)
+        open_rounds = dict(polls.order_by("number").values_list("number", "round"))
+        ballots, rows = _ballots(room, voters), []
+        for (voter, now), vote in votes.items():
+            if open_rounds.get(voter.question) == now and not is_stored(vote, ballots[voter]):
+                ballots[voter][now] = vote
+                which = {"number": voter.question, "round": now, "seat": voter.seat}
+                rows.append(Vote(room_id=room, **which, option=vote.option, at=vote.at))
+        Vote.objects.bulk_create(
+            rows,
+            update_conflicts=True,
+            update_fields=["option", "at"],
+            unique_fields=["room_id", "number", "round", "seat"],
+        )
+    return ballots
 
 
-def ballot(room: int, number: int, seat: int) -> list[int | None]:
-    """What this seat has chosen in the first and in the second round."""
-    rows = Vote.objects.filter(room_id=room, number=number, seat=seat)
-    chosen = dict(rows.values_list("round", "option"))
-    return [chosen.get(one) for one in ROUNDS.values()]
+def _ballots(room: int, voters: Collection[Voter]) -> dict[Voter, Ballot]:
+    ballots: dict[Voter, Ballot] = {voter: {} for voter in voters}
+    numbers, seats = {one.question for one in voters}, {one.seat for one in voters}
+    rows = Vote.objects.filter(room_id=room, number__in=numbers, seat__in=seats)
+    for number, seat, now, option, at in rows.values_list(
+        "number", "seat", "round", "option", "at"
+    ):
+        if (voter := Voter(number, seat)) in ballots:
+            ballots[voter][now] = RoomVote(number, now, option, at)
+    return ballots
 
 
 def count_votes(room: int, number: int, now: int, removed: Iterable[int]) -> int:

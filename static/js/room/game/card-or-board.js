@@ -72,11 +72,11 @@ export function createGame({ stage, place, socket, reins }) {
   function progressOf(game) {
     const phase = phaseOf(game);
     const { poll } = place.told;
-    const { voted: done = 0, away = 0 } = poll?.question === (game.question || game.number) ? poll : {};
+    const { voted: done = 0, away = 0, closing } = poll?.question === (game.question || game.number) ? poll : {};
     if (phase !== "vote") return phase === "accuse" ? accusationProgress(game, place.crowd.away, away) : null;
     // A student who is not connected counts only with a vote.
     const of = place.crowd.here + away;
-    return { done, of, text: votedWords(done, of) };
+    return { done, of, text: votedWords(done, of, closing) };
   }
 
   /** @param {Game | null} game */

@@ -18,6 +18,7 @@ import { writtenText } from "../../ui/written.js";
  * @property {boolean} revealing the run plays towards the event that answers, and `question` has no answer yet
  * @property {number} voted in the vote that is open
  * @property {number} here viewers
+ * @property {boolean} [closing] the server waits for the last votes
  * @property {HTMLElement | null} clock the countdown
  */
 
@@ -68,7 +69,7 @@ export function createPollPanel(page, choose, reveal, footOf) {
     }
     if (!root.isConnected) byId("class-panel").append(root);
     const reached = root.contains(page.activeElement);
-    const { question, voted, here, mode } = asked;
+    const { question, voted, here, closing, mode } = asked;
     const now = openVote(question.phase);
     // The focus goes to a new question, but the host of a tour stays on the button that leads through it.
     const leadsTour = mode === "host" && page.body.hasAttribute("data-lesson");
@@ -84,7 +85,7 @@ export function createPollPanel(page, choose, reveal, footOf) {
     }
     fill(parts.head, phaseTitle(question.phase), asked.clock);
     setText(parts.stance, stanceText(question, asked));
-    setText(parts.count, mode !== "viewer" && now ? votedWords(voted, here) : "");
+    setText(parts.count, mode !== "viewer" && now ? votedWords(voted, here, closing) : "");
     // A vote does not replace the radio buttons, or a screen reader would read the question again at each arrow key.
     const key = JSON.stringify([question, now ? asked.chosen.slice(0, now - 1) : asked.chosen]);
     if (key !== drawn) fill(parts.body, ...bodyOf(asked, choose));

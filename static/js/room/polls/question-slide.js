@@ -17,7 +17,7 @@ const ICONS = { good: "holds", warn: "warning", bad: "broken" };
  * @param {import("../../wire.js").RoomPage} [page] a tour's step, whose question it may be
  * @returns {import("../projector/slide.js").Slide} */
 export function questionSlide(asked, page) {
-  const { question, voted, here, clock, revealing } = asked;
+  const { question, voted, here, closing, clock, revealing } = asked;
   const { options, answer, phase } = question;
   const { premise, asks } = premiseAndQuestion(question);
   const step = page?.position.since === question.number ? page : null;
@@ -41,7 +41,7 @@ export function questionSlide(asked, page) {
     clock,
     foot: caption && el("p", { dir: "auto" }, caption),
     request: stanceText(question, asked),
-    progress: { done: voted, of: Math.max(here, voted), text: openVote(phase) ? votedWords(voted, here) : "" },
+    progress: { done: voted, of: Math.max(here, voted), text: openVote(phase) ? votedWords(voted, here, closing) : "" },
   };
 }
 

@@ -42,9 +42,12 @@ export const NEXT_PHASES = {
 /** @param {number} votes */
 export const votesWords = (votes) => `${votes} ${votes === 1 ? "vote" : "votes"}`;
 
-/** @param {number} voted @param {number} here */
-export const votedWords = (voted, here) =>
-  `${voted} of ${Math.max(here, voted)} ${voted === 1 && here <= 1 ? "has" : "have"} voted`;
+/** The server's `closing_seconds` is the second that this names.
+ * @param {number} voted @param {number} here @param {boolean} [closing] the server waits for the last votes */
+export function votedWords(voted, here, closing) {
+  const count = `${voted} of ${Math.max(here, voted)} ${voted === 1 && here <= 1 ? "has" : "have"} voted`;
+  return closing ? `${count}. Closing in one second…` : count;
+}
 
 /** @param {number} done @param {number} here */
 export const isEverybody = (done, here) => done >= Math.max(here, 1);

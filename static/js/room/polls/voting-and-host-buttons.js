@@ -34,7 +34,7 @@ export function createPolls({ stage, place, socket, reins, put }) {
   const panel = createPollPanel(page, choose, bringToFront, footOf);
   const counts = place.mode === "host" ? createLiveCounts({ place, socket }) : null;
   const countdown = createCountdown({ place, socket });
-  /** @type {{number: number, chosen: (number | null)[], at: number} | null} */
+  /** @type {{number: number, round: number, chosen: (number | null)[], at: number} | null} */
   let sent = null;
   let asked = 0;
   /** The run of the question that was drawn last. */
@@ -51,15 +51,15 @@ export function createPolls({ stage, place, socket, reins, put }) {
     const at = Math.max((sent?.at ?? 0) + 1, Math.round(socket.now()));
     const chosen = [...chosenFor(question)];
     chosen[now - 1] = option;
-    sent = { number: question.number, chosen, at };
+    sent = { number: question.number, round: now, chosen, at };
     socket.command({ vote: { question: question.number, round: now, option, at } });
     draw();
   }
 
-  /** What is on its way counts until the server has said what is written down.
+  /** A choice that is on its way is shown only while its round is open, because it may arrive too late.
    * @param {Question} question @returns {(number | null)[]} */
-  function chosenFor({ number }) {
-    if (sent?.number === number) return sent.chosen;
+  function chosenFor({ number, phase }) {
+    if (sent?.number === number && sent.round === openVote(phase)) return sent.chosen;
     const { ballot } = place.told;
     return ballot?.question === number ? ballot.chosen : [null, null];
   }
@@ -109,11 +109,12 @@ export function createPolls({ stage, place, socket, reins, put }) {
   /** In the vote that is open. @param {Question} question */
   function countVotes({ number, phase }) {
     const { poll } = place.told;
-    return poll?.question === number && poll.round === openVote(phase) ? poll.voted : 0;
+    const { voted = 0, closing } = poll?.question === number && poll.round === openVote(phase) ? poll : {};
+    return { voted, closing };
   }
 
   /** @param {Question} question */
-  const haveAllVoted = (question) => isEverybody(countVotes(question), place.crowd.here);
+  const haveAllVoted = (question) => isEverybody(countVotes(question).voted, place.crowd.here);
 
   /** @param {Question} question */
   function footOf(question) {
@@ -140,14 +141,12 @@ export function createPolls({ stage, place, socket, reins, put }) {
   let desk = null;
   const loadDialog = () => import("./ask-dialog.js");
   if (place.mode === "host") void loadDialog();
-  let heard = place.told.ballot;
 
   function draw() {
     desk?.told();
     // The game draws its own vote.
     const question = (!place.over && !isPlayed(place.state) && place.state?.question) || null;
-    if (place.told.ballot !== heard) sent = null;
-    heard = place.told.ballot;
+    if (!socket.awaits("vote")) sent = null;
     set(page.body, { "data-question": question?.phase ?? null });
     stand();
     putAway(question);
@@ -158,7 +157,7 @@ export function createPolls({ stage, place, socket, reins, put }) {
     present({
       question: revealing ? { ...question, answer: null, because: "" } : question, revealing,
       mode: place.mode, chosen: chosenFor(question), sending: sent !== null,
-      voted: countVotes(question),
+      ...countVotes(question),
       here: place.crowd.here, clock: countdown.clock(),
     });
   }

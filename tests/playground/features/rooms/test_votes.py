@@ -3,11 +3,14 @@
 import asyncio
 import csv
 import json
+import signal
 import sqlite3
 from collections import Counter
 from contextlib import closing
 from io import StringIO
 from typing import Any
+
+import pytest
 
 from tests.support.rooms.room_client import Person, gathered, new_room, people
 from tests.support.serving import Site
@@ -83,7 +86,7 @@ async def test_a_vote_counts_once_and_the_last_choice_counts(site: Site):
         await host.do(unseat=out.welcome["seat"])
         assert (await host.do(tally=True))["tally"]["rounds"] == [[1, 0, 1], [0, 0, 0]]
         await host.go("discuss")
-        for late in (await one.vote(1, round=1), await one.vote(1, round=2)):
+        for late in (await one.vote(1, 10, round=1), await one.vote(1, 10, round=2)):
             assert late["refusal"]["code"] == "NotEnabled"
         await host.go("vote2")
         await gathered(each.at(host.revision) for each in (one, two, three))
@@ -107,6 +110,48 @@ async def test_a_vote_counts_once_and_the_last_choice_counts(site: Site):
         for name in ("results", "tally", "questions"):
             refused = await one.do(**{name: 3 if name == "questions" else True})
             assert refused["refusal"]["code"] == "NotAllowed"
+
+
+@pytest.mark.parametrize("to", ["discuss", "reveal"])
+async def test_votes_count_although_the_close_overtakes_them(site: Site, to: str):
+    host, some = await a_class(site.url, 20)
+    async with people(host, *some):
+        await host.ask("a", "b")
+        await gathered(each.at(host.revision) for each in some)
+        site.process.send_signal(signal.SIGSTOP)  # so that all commands wait in their order
+        try:
+            closing = asyncio.create_task(host.go(to))
+            first = asyncio.gather(*(each.vote(0, at=1) for each in some))
+            changed = asyncio.gather(*(each.vote(1, at=2) for each in some[:5]))
+            await asyncio.sleep(0.1)
+        finally:
+            site.process.send_signal(signal.SIGCONT)
+        assert "ack" in await closing
+        assert answered([*await first, *await changed]) == 25
+        if to == "discuss":
+            await host.go("reveal")
+        assert host.question.rounds == [[15, 5], [0, 0]]
+
+
+async def test_a_student_is_told_what_became_of_a_vote_after_the_close(site: Site):
+    host, (silent, changing, unanswered) = await a_class(site.url, 3)
+    async with people(host, silent, changing, unanswered):
+        await host.ask("a", "b", "c")
+        await gathered(each.at(host.revision) for each in (silent, changing, unanswered))
+        this = {"question": host.question.number, "round": 1}
+        assert answered([await changing.vote(1, at=1), await unanswered.vote(2, at=1)]) == 2
+        for to in ("reveal", "done"):
+            await host.go(to)
+            refusals = [(await one.vote(0, at=2, **this))["refusal"] for one in (silent, changing)]
+            assert [(one["sentence"], one["hint"]) for one in refusals] == [
+                ("Your vote arrived after the close and does not count.", ""),
+                (
+                    "Your new choice arrived after the close and does not count.",
+                    "Your earlier choice, B, counts.",
+                ),
+            ]
+            sent_again = await unanswered.vote(2, at=1, **this)
+            assert sent_again["ballot"]["chosen"] == [2, None]
 
 
 def kept(site: Site, code: str) -> list[int]:
@@ -189,10 +234,9 @@ async def test_a_vote_at_the_close_of_its_round_counts_or_is_refused(two_workers
         for now, close in ((1, "discuss"), (2, "reveal")):
             await gathered(each.at(host.revision) for each in some)
             votes = [
-                asyncio.create_task(later(n / 400, each.vote(n % 3, round=now)))
+                asyncio.create_task(later(n / 100, each.vote(n % 3, round=now)))
                 for n, each in enumerate(some)
             ]
-            await asyncio.sleep(0.03)
             await host.go(close)
             answers = await asyncio.gather(*votes)
             kept = Counter(n % 3 for n, answer in enumerate(answers) if "ballot" in answer)
@@ -201,7 +245,6 @@ async def test_a_vote_at_the_close_of_its_round_counts_or_is_refused(two_workers
                 await host.go("vote2")
         await gathered(each.at(host.revision) for each in some)
         assert some[0].question.rounds == some[1].question.rounds == counted
-        print(counted)
 
 
 async def later(seconds: float, job: Any) -> Any:

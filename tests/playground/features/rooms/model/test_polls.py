@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 
 from playground.features.rooms.model.commands import Request, decide
 from playground.features.rooms.model.frames import PlayheadSet, RoomCommand, RoomShow, read_command
-from playground.features.rooms.model.polls import RoomAsk, RoomPhase, RoomVote, check_vote
+from playground.features.rooms.model.polls import RoomAsk, RoomPhase, RoomVote, accepts
 from playground.features.rooms.model.state import RoomChange, RoomState, Seated, fold
 from playground.features.rooms.storage.lessons import TaskResult
 from playground.features.rooms.storage.votes import Result
@@ -144,16 +144,16 @@ def test_back_from_the_moment_one_may_look():
 
 def test_a_vote_is_in_the_round_that_is_open():
     vote = RoomVote(7, 1, 1, 0)
-    check_vote(walked(), vote)
-    check_vote(walked("discuss", "vote2"), RoomVote(7, 2, 0, 0))
-    for state in (EMPTY, walked("discuss"), walked("discuss", "vote2"), walked("reveal")):
-        with pytest.raises(errors.NotEnabled):
-            check_vote(state, vote)
+    assert accepts(walked(), vote)
+    assert accepts(walked("discuss", "vote2"), RoomVote(7, 2, 0, 0))
+    for state in (walked("discuss"), walked("discuss", "vote2"), walked("reveal"), walked("done")):
+        assert not accepts(state, vote)
     for other in (RoomVote(6, 1, 1, 0), RoomVote(7, 2, 1, 0)):
-        with pytest.raises(errors.NotEnabled):
-            check_vote(walked(), other)
+        assert not accepts(walked(), other)
+    with pytest.raises(errors.NotEnabled):
+        accepts(EMPTY, vote)
     with pytest.raises(errors.Malformed):
-        check_vote(walked(), RoomVote(7, 1, 2, 0))
+        accepts(walked(), RoomVote(7, 1, 2, 0))
 
 
 def result(text: str, *options: str) -> Result:
