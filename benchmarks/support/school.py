@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from tests.support.local_servers import PostgresServer, RedisServer
-from tests.support.serving import Site, migrate, once, static_root
+from tests.support.serving import ROOT, Site, migrate, once, static_root
 
 
 class School(NamedTuple):
@@ -61,16 +61,16 @@ class Measure(NamedTuple):
 
 
 @contextmanager
-def one_worker() -> Iterator[School]:
-    """As `./dev run` has it: one worker with its SQLite file."""
+def one_worker(root: Path = ROOT) -> Iterator[School]:
+    """As `./dev run` has it: one worker of the checkout `root`, with its SQLite file."""
     with ExitStack() as stack:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
-        site = _worker(stack, folder, 0)
+        site = _worker(stack, folder, 0, root)
         yield School([site], site.more["DATABASE_URL"])
 
 
 @contextmanager
-def several_workers(number: int = 2, **more: str) -> Iterator[School]:
+def several_workers(number: int = 2, root: Path = ROOT, **more: str) -> Iterator[School]:
     """So many on one PostgreSQL and one Redis, with more in their environment."""
     with ExitStack() as stack:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
@@ -78,15 +78,15 @@ def several_workers(number: int = 2, **more: str) -> Iterator[School]:
         stack.callback(postgres.stop)
         stack.callback(redis.stop)
         database = postgres.database()
-        migrate(folder, DATABASE_URL=database)
+        migrate(folder, root, DATABASE_URL=database)
         about = {"DATABASE_URL": database, "REDIS_URL": redis.url, **more}
-        sites = [_worker(stack, folder, place, **about) for place in range(number)]
+        sites = [_worker(stack, folder, place, root, **about) for place in range(number)]
         yield School(sites, database, postgres, redis)
 
 
-def _worker(stack: ExitStack, folder: Path, place: int, **about: str) -> Site:
-    statics = once(folder / "static", static_root)
-    site = Site(statics, folder / f"worker{place}.log", **about)
+def _worker(stack: ExitStack, folder: Path, place: int, root: Path, **about: str) -> Site:
+    statics = once(folder / "static", lambda path: static_root(path, root))
+    site = Site(statics, folder / f"worker{place}.log", root, **about)
     stack.callback(site.stop)
     return site
 

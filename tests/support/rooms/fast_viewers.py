@@ -163,7 +163,9 @@ class FastViewer(asyncio.Protocol):
         return self.heads[place][1] if place < len(self.heads) else None
 
 
-async def join_viewers(urls: list[str], code: str, number: int, seconds: float) -> list[FastViewer]:
+async def join_viewers(
+    urls: list[str], code: str, number: int, seconds: float, kind: type[FastViewer] = FastViewer
+) -> list[FastViewer]:
     """So many, one after the other in so many seconds, spread over the workers; once all of them
     have all of the run.
     """
@@ -172,7 +174,7 @@ async def join_viewers(urls: list[str], code: str, number: int, seconds: float) 
     async def arrive(place: int) -> None:
         await asyncio.sleep(seconds * place / number)
         url = urls[place % len(urls)]
-        one = FastViewer(url, code, keeps=place == 0)
+        one = kind(url, code, keeps=place == 0)
         some.append(one)
         await loop.create_connection(lambda: one, one.url.hostname, one.url.port)
         await one.whole
