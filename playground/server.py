@@ -44,6 +44,7 @@ from playground.infrastructure.render_pool.renderer import RENDERER
 from playground.infrastructure.static_files import static_archive
 from playground.infrastructure.static_files.collecting import require_collected_files
 from playground.infrastructure.transport import open_files, socket_limits
+from playground.infrastructure.transport.admission import Connections
 from playground.infrastructure.transport.close_codes import CloseCode
 from playground.infrastructure.transport.guarded_socket import GuardedSocket
 from playground.infrastructure.transport.http_connection import HttpConnection
@@ -90,6 +91,7 @@ class ParleyServer(Server):
         self.http_factory.protocol = HttpConnection
         self.ws_factory.protocol = GuardedSocket
         self.listener = Listener(self.descriptor, self.http_factory, self.connections_max, reactor)
+        Connections.open, Connections.most = self.listener.served, self.connections_max
         if current_thread() is main_thread():  # or else the reloader of `runserver` has the signals
             for number in STOP_SIGNALS:
                 signal.signal(number, lambda *_: reactor.callFromThread(self.drain))

@@ -1928,7 +1928,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
 /**
  * You have joined. `token` gives you the same seat after a reload. `now` is the server's time
  * in ms. `creator`: you created this room, and may take the host's role back at any time.
- * `projector`: for hosts, the secret of the projector's link.
+ * `projector`: for hosts, the secret of the projector's link. `host_pass`: with it as `pass` in
+ * its address, a host's socket for runs or searches gets into a full server.
  *
  * Without a `state` you have it already: the changes since your revision follow. `written`: the
  * `at` of the change `revision`. `restored`: the room lacks changes that you have, so drop your
@@ -1950,6 +1951,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {number} written
  * @property {boolean} restored
  * @property {string} [projector]
+ * @property {string} [host_pass]
  * @property {RoomState} [state]
  */
 

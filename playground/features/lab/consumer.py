@@ -17,6 +17,7 @@ from playground.features.lab.jobs import Jobs, the_jobs
 from playground.features.lab.run_job import FAILED
 from playground.infrastructure.monitoring.bug_log import log_bug
 from playground.infrastructure.security.token_bucket import TokenBucket
+from playground.infrastructure.transport.admission import Admission
 from playground.infrastructure.transport.close_codes import CloseCode
 from playground.runs.wire.consumer import SocketConsumer
 from playground.runs.wire.frames import Pong, Refusal, id_of
@@ -32,7 +33,7 @@ TOO_FAST: Final = errors.LimitReached(
 class LabSocket(SocketConsumer):
     """One page's socket. It has one job at a time: a newer one replaces it."""
 
-    sockets: ClassVar[int] = 0
+    admission: ClassVar[Admission] = Admission()
     jobs: ClassVar[Jobs | None] = None
 
     async def connect(self) -> None:
@@ -41,15 +42,14 @@ class LabSocket(SocketConsumer):
             lab_limits.commands_per_second, lab_limits.commands_burst, monotonic()
         )
         self.work: asyncio.Task[None] | None = None
-        LabSocket.sockets += 1
         LabSocket.jobs = LabSocket.jobs or the_jobs()
         await self.accept()
-        if LabSocket.sockets > lab_limits.sockets_max:
+        if not LabSocket.admission.admit_by_pass(self, lab_limits.sockets_max, self.scope):
             await self.end(CloseCode.FULL)
 
     async def websocket_disconnect(self, message: dict[str, Any]) -> None:  # noqa: ARG002
         """Stop the job: nobody waits for its results any more."""
-        LabSocket.sockets -= 1
+        LabSocket.admission.release(self)
         self.gone = True
         self._stop()
         raise StopConsumer

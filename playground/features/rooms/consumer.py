@@ -18,7 +18,7 @@ from playground.features.rooms.model.frames import (
     read_command,
     refused,
 )
-from playground.features.rooms.model.refusals import Full, Locked, NotAllowed
+from playground.features.rooms.model.refusals import Full, Locked, NotAllowed, ServerFull
 from playground.features.rooms.session import join
 from playground.features.rooms.session.member import Member
 from playground.features.rooms.session.rate_limits import (
@@ -32,6 +32,7 @@ from playground.infrastructure.database.refusals import Busy
 from playground.infrastructure.monitoring.health import Readiness
 from playground.infrastructure.security.address_limits import address_of
 from playground.infrastructure.security.frame_limits import Verdict
+from playground.infrastructure.transport.admission import Admission
 from playground.infrastructure.transport.close_codes import CloseCode
 from playground.runs.wire.consumer import SocketConsumer
 from protocols import errors
@@ -45,11 +46,11 @@ NOT_JOINED = NotAllowed("Join a class first.", 'Send {"id": "c1", "join": {"code
 class RoomSocket(SocketConsumer):
     """One person's socket in a room."""
 
-    open: ClassVar[int] = 0
+    admission: ClassVar[Admission] = Admission()
     join_limits: ClassVar[JoinLimits] = JoinLimits(monotonic())
 
     async def connect(self) -> None:
-        """Accept first, also when there is no place: else a browser is not told the close code."""
+        """Also a full server accepts: only the join tells a host from a student."""
         loop = asyncio.get_running_loop()
         self.hub = the_hub()
         self.limits = viewer_limits(monotonic())
@@ -58,16 +59,13 @@ class RoomSocket(SocketConsumer):
         self.news = asyncio.Event()
         self.following: asyncio.Task[None] | None = None
         self.looking = loop.call_later(LOOK_S, self._look)
-        RoomSocket.open += 1
         await self.accept()
         if Readiness.stopping:
             await self.end(CloseCode.RESTART)
-        elif RoomSocket.open > room_limits.sockets_max:
-            await self.end(CloseCode.FULL)
 
     async def websocket_disconnect(self, message: dict[str, Any]) -> None:  # noqa: ARG002
         """Leave the room. The seat remains for when the person comes back."""
-        RoomSocket.open -= 1
+        RoomSocket.admission.release(self)
         self.gone = True
         self.looking.cancel()
         if self.following:
@@ -95,6 +93,8 @@ class RoomSocket(SocketConsumer):
             name, command = read_command(frame)
             if answer := await self._answer(name, command):
                 await self.put(answer)
+        except ServerFull:
+            await self.end(CloseCode.FULL)  # without a refusal, the client tries again later
         except errors.Refused as why:
             await self.put(refused(id_of(frame), why))
             await self._end_if_so(why)
@@ -117,13 +117,18 @@ class RoomSocket(SocketConsumer):
         return answer
 
     async def _join(self, command_id: str, asked: RoomJoin) -> str:
+        hosts_only = not RoomSocket.admission.admit(self, room_limits.sockets_max)
+        if hosts_only and not (asked.secret or asked.token):
+            raise ServerFull
         later = join.crowded(self.hub, self.join_limits, command_id)
         if later:
             return later
         about = (self.hub, self.join_limits, address_of(self.scope), asked, self.news.set)
-        member = await join.join(*about)
+        member = await join.join(*about, hosts_only=hosts_only)
+        if hosts_only and not RoomSocket.admission.admit_host(self):
+            await self.end(CloseCode.FULL)
         welcome = member.welcome(command_id, asked)
-        if self.gone:  # the client left while it was joining
+        if self.gone:
             self.hub.leave(member.room, self.news.set)
             return welcome
         self._promoted(member)

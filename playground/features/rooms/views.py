@@ -27,13 +27,14 @@ from playground.features.pages.teach import listed_tracks
 from playground.features.rooms.consumer import RoomSocket
 from playground.features.rooms.live.live_room import LiveRoom
 from playground.features.rooms.live.process_hub import the_hub
-from playground.features.rooms.model import access_codes
+from playground.features.rooms.model import access_codes, room_limits
 from playground.features.rooms.model.refusals import NoRoom, no_room
 from playground.features.rooms.model.state import RoomState
 from playground.features.rooms.session.rate_limits import TOO_MANY_CODES
 from playground.infrastructure.database.refusals import Busy
 from playground.infrastructure.render_pool.qr_code import qr_code
 from playground.infrastructure.security.address_limits import request_address
+from playground.infrastructure.transport.admission import Connections
 from protocols import errors, parse
 
 Mode = Literal["viewer", "host", "screen"]
@@ -101,9 +102,20 @@ async def _room(request: HttpRequest, code: str, mode: Mode) -> HttpResponse:
         room["phones"] = phone_access(request)
     if mode == "host":
         room["tracks"] = listed_tracks()
+        room["students_max"] = _students_allowed()
         room["keeps_results"] = found.row.keeps_results
     room["count"] = _place(state, mode)
     return render(request, "stage.html", on_stage(parse(state.scenario)) | {"room": room})
+
+
+def _students_allowed() -> dict[str, int] | None:
+    """How many can join, and how many if all explore, where the operating system allows fewer than
+    a class holds.
+    """
+    sockets = Connections.for_students()
+    if sockets >= 2 * room_limits.students_max:
+        return None
+    return {"joining": min(sockets, room_limits.students_max), "exploring": sockets // 2}
 
 
 def _code_in(text: str) -> str:

@@ -15,6 +15,7 @@ from playground.infrastructure.monitoring.bug_log import log_bug
 from playground.infrastructure.security.frame_limits import FrameLimits, Verdict
 from playground.infrastructure.security.token_bucket import TokenBucket
 from playground.infrastructure.transport import socket_limits
+from playground.infrastructure.transport.admission import Admission, has_pass
 from playground.infrastructure.transport.close_codes import CloseCode
 from playground.runs.simulator.simulation_thread import Pace, perform_on
 from playground.runs.wire.consumer import SocketConsumer
@@ -43,7 +44,7 @@ def frame_limits(now: float) -> FrameLimits:
 class RunSocket(SocketConsumer):
     """One page's socket. Commands are answered while a run is being sent: they may change it."""
 
-    sockets: ClassVar[int] = 0
+    admission: ClassVar[Admission] = Admission()
     run_memory: ClassVar[RunMemory[RunSocket]] = RunMemory()
     links: ClassVar[KeptLinks] = kept_links()
 
@@ -54,16 +55,15 @@ class RunSocket(SocketConsumer):
         self.pace = Pace()
         self.streaming: asyncio.Task[None] | None = None
         self.changed = asyncio.Event()
-        RunSocket.sockets += 1
         await self.accept()
-        if RunSocket.sockets > socket_limits.sockets_max:
-            await self.end(CloseCode.FULL)
-        else:
+        if RunSocket.admission.admit_by_pass(self, socket_limits.sockets_max, self.scope):
             await self._send(hello())
+        else:
+            await self.end(CloseCode.FULL)
 
     async def websocket_disconnect(self, message: dict[str, Any]) -> None:  # noqa: ARG002
         """Forget everything: the client can open the same again."""
-        RunSocket.sockets -= 1
+        RunSocket.admission.release(self)
         RunSocket.run_memory.leave(self)
         if self.streaming:
             self.streaming.cancel()
@@ -126,6 +126,11 @@ class RunSocket(SocketConsumer):
     def busy(self) -> bool:
         """Whether a run is being streamed."""
         return self.session.busy
+
+    @property
+    def is_host(self) -> bool:
+        """Whether a teacher's page has opened this socket with its pass."""
+        return has_pass(self.scope)
 
     async def _make_room(self) -> None:
         for other in RunSocket.run_memory.keep(

@@ -17,6 +17,10 @@ class Owner(Protocol):
     def busy(self) -> bool:
         """Whether the run is being sent at this moment."""
 
+    @property
+    def is_host(self) -> bool:
+        """Whether a class depends on the run."""
+
 
 class RunMemory[K: Owner]:
     """How many bytes each owner keeps, the one that has been idle for longest first."""
@@ -43,8 +47,10 @@ class RunMemory[K: Owner]:
         self.total -= self.weights.pop(keeper, 0)
 
     def _next(self) -> K:
-        """The owner that has been idle for longest; if all are busy, the one with the
-        largest run.
+        """The owner that has been idle for longest; if all are busy, the one with the largest run,
+        and a host last.
         """
         idle = (keeper for keeper in self.weights if not keeper.busy)
-        return next(idle, None) or max(self.weights, key=self.weights.__getitem__)
+        return next(idle, None) or max(
+            self.weights, key=lambda keeper: (not keeper.is_host, self.weights[keeper])
+        )

@@ -18,6 +18,7 @@ from twisted.internet.address import UNIXAddress
 from twisted.internet.protocol import Protocol
 from twisted.python.failure import Failure
 
+from playground.infrastructure.transport import socket_limits
 from playground.infrastructure.transport.http_connection import LINGER_S, last_answer
 
 logger = logging.getLogger("parley.server")
@@ -25,8 +26,6 @@ ACCEPTS_MAX: Final = 256
 """connections accepted in one turn of the event loop"""
 RETRY_S: Final = 0.1
 """seconds until the next attempt to accept, if the system has no file or memory left"""
-KEEP_ALIVE_SHARE: Final = 0.25
-"""share of the limit that idle HTTP connections may take"""
 
 
 class Listener(FileDescriptor):
@@ -49,7 +48,7 @@ class Listener(FileDescriptor):
     @property
     def may_keep_alive(self) -> bool:
         """Whether an HTTP connection may stay open after its answer."""
-        return len(self.served) < self.connections_max * KEEP_ALIVE_SHARE
+        return len(self.served) < self.connections_max * socket_limits.keep_alive_share
 
     def fileno(self) -> int:
         return self.socket.fileno()

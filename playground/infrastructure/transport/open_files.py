@@ -9,10 +9,10 @@ from protocols.operating_system.process_limits import raise_open_files_limit
 
 logger = logging.getLogger("parley.server")
 NEEDED_FILES: Final = 4_096
-"""for 300 browsers that arrive together: a WebSocket, six connections and six static files each"""
+"""for 1,000 students with two WebSockets each, and the connections of those who arrive"""
 SPARE_FILES: Final = 128
 """for the database, static files and refusals; at most a quarter of the limit"""
-BATCHED_CONNECTIONS: Final = 2_000
+BATCHED_CONNECTIONS: Final = 3_000
 """on Windows, which sets no limit, but where each connection slows every turn of the event loop"""
 
 

@@ -40,8 +40,17 @@ switch_seconds: Final = 0.001
 """seconds after which the simulation thread gives Python's interpreter lock to the event loop"""
 kept_bytes_max: Final = 50_000_000
 """bytes of events in the runs of all sockets; in memory a run takes five times as much"""
-sockets_max: Final = 500
-"""sockets open in this process"""
+sockets_max: Final = 2_000
+"""sockets for runs in this process: all students in its classes may explore"""
+host_sockets_max: Final = 200
+"""further sockets of each kind for teachers and projectors"""
+host_connections: Final = 64
+"""connections of the operating system's limit that no visitor's socket may take; at most a
+quarter. A teacher's page needs up to eight"""
+keep_alive_share: Final = 0.25
+"""share of that limit that idle HTTP connections may take"""
+pass_seconds: Final = 86_400
+"""seconds for which a teacher's pass is valid; each join gives a new one"""
 room_host_burst: Final = 120.0
 """frames at once from a room's host or co-host"""
 room_strikes_burst: Final = 30.0
@@ -57,9 +66,9 @@ room_deflated_kept_bytes: Final = 32_000_000
 are at different places of the same sequence of frames"""
 polling_deflated_kept_bytes: Final = 16_000_000
 """the same for long polling"""
-polling_connections_max: Final = 2_000
+polling_connections_max: Final = 6_000
 """long-polling connections in this process, including closed ones whose clients do not know yet.
-Each open one also counts as a socket of its kind"""
+Each open one also counts as a socket of its kind, and those limits together are lower"""
 polling_idle_seconds: Final = 75.0
 """seconds without a request after which such a connection is removed; a hidden page may run its
 timers only once a minute"""

@@ -1,6 +1,9 @@
 // The socket for long work (searches and statistics), which the server does in other processes. One
 // job at a time: its lines of results as they come, and its end.
 import { createReconnectingSocket } from "./reconnecting-socket.js";
+import { CLOSE_CODES } from "../wire.js";
+
+const FULL = "The server is full. Start again in a minute.";
 
 /**
  * @typedef {{text: string, seq: number}} ToldLine a sentence and the event it tells; -1: none
@@ -47,7 +50,7 @@ export function createLabSocket(connect, name, ears) {
     connect: () => connect("lab/", () => id !== ""),
     greet: (pending) => pending,
     onFrame: hear,
-    onLink: (link) => link === "lost" && id && end("The connection was lost. Start again."),
+    onLink: (_, loss) => loss && id && end(loss.code === CLOSE_CODES.full ? FULL : "The connection was lost. Start again."),
   });
 
   /** @param {any} frame */

@@ -4,6 +4,7 @@
 // All tabs of a browser share six connections to a host. So only a visible room, where frames come
 // unasked, always has a request waiting. The others wait while frames flow, and else poll at intervals.
 import { pageHidden } from "../ui/page-visibility.js";
+import { CLOSE_CODES } from "../wire.js";
 
 const ABNORMAL_CLOSURE = 1006;
 const OPEN_TIMEOUT_MS = 20_000;
@@ -16,10 +17,11 @@ const BATCH_CHARS = 5_000;
 
 /**
  * @param {string} url
- * @param {{onOpen: () => void, onFrame: (text: string) => void, onClose: (code: number) => void}} listeners
+ * @param {{onOpen: () => void, onFrame: (text: string) => void, onClose: (code: number) => void,
+ *   query?: string}} options `query`: further arguments of each request
  */
-export function openPolling(url, { onOpen, onFrame, onClose }) {
-  const address = `${url}?c=${crypto.getRandomValues(new Uint32Array(4)).join("-")}&action=`;
+export function openPolling(url, { onOpen, onFrame, onClose, query }) {
+  const address = `${url}?${query ? `${query}&` : ""}c=${crypto.getRandomValues(new Uint32Array(4)).join("-")}&action=`;
   const controller = new AbortController();
   const { signal } = controller;
   const timer = setTimeout(close, OPEN_TIMEOUT_MS);
@@ -35,6 +37,7 @@ export function openPolling(url, { onOpen, onFrame, onClose }) {
    * @returns {Promise<{frames: string[], closed: number | null}>} */
   async function post(action, body) {
     const response = await fetch(address + action, { method: "POST", body, signal });
+    if (response.status === 503) close(CLOSE_CODES.full); // the server takes no further connection
     // Parley's own 403 has a close code; a refused WebSocket cannot tell the page why.
     if (!response.ok && response.status !== 403) throw new Error(response.statusText);
     return response.json();

@@ -10,8 +10,8 @@ const WINDOW_BYTES = 32_768;
 /** Inflating has failed once, perhaps because its script for Safari 15 did not load. */
 let hasFailed = false;
 
-/** What to append to a socket's address. */
-export const packingQuery = () => (isWebKit() && !hasFailed ? `?packed=${FORMAT}` : "");
+/** An argument for the query of a socket's address, or nothing. */
+export const packingQuery = () => (isWebKit() && !hasFailed ? `packed=${FORMAT}` : "");
 
 /** A decompressor takes no dictionary, so `before` goes in front as a stored block (RFC 1951, section 3.2.4).
  * @param {Uint8Array} before @param {ArrayBuffer} packed @returns `before`, and then the frame's bytes */

@@ -1,5 +1,6 @@
 // Opens a connection with the interface of a WebSocket. It uses long polling if the upgrade fails or
 // hangs while plain HTTP works, and asks its caller to reconnect once WebSockets work again.
+import { recallInTab, rememberInTab } from "../ui/dom.js";
 import { pollingNoteShown, showPollingNote } from "../ui/polling-note.js";
 import { CLOSE_CODES } from "../wire.js";
 import { localSource } from "./local-source.js";
@@ -8,6 +9,15 @@ import { createUnpacker, packingQuery } from "./packed-frames.js";
 
 const UPGRADE_MS = 3_000;
 const PROBE_MS = 30_000;
+const PASS_KEY = "parley.pass";
+
+let hasMetFullServer = false;
+
+/** With the pass that a class gives its teacher, this tab's sockets get into a full server. @param {string} pass */
+export const keepHostPass = (pass) => rememberInTab(PASS_KEY, `pass=${encodeURIComponent(pass)}`);
+
+/** An argument of a query, or nothing. */
+const hostPass = () => recallInTab(PASS_KEY, "");
 
 /**
  * @param {string} origin @param {"" | "room/" | "lab/"} path below /ws/ and /poll/
@@ -17,7 +27,9 @@ const PROBE_MS = 30_000;
 export function openConnection(origin, path, busy) {
   const local = path !== "room/" && localSource()?.connect(path);
   if (local) return local;
-  const url = `${origin.replace(/^http/, "ws")}/ws/${path}${packingQuery()}`;
+  const pass = hasMetFullServer && path !== "room/" ? hostPass() : "";
+  const query = [packingQuery(), pass].filter(Boolean).join("&");
+  const url = `${origin.replace(/^http/, "ws")}/ws/${path}${query && `?${query}`}`;
   let socket = new WebSocket(url);
   /** @type {ReturnType<typeof openPolling> | undefined} */
   let polling;
@@ -55,12 +67,16 @@ export function openConnection(origin, path, busy) {
     wire.readyState = WebSocket.CLOSED;
     dropSocket();
     polling?.close();
-    emit("close", { code });
+    const isFull = code === CLOSE_CODES.full;
+    hasMetFullServer ||= isFull;
+    const canShowPass = isFull && !pass && path !== "room/" && hostPass();
+    emit("close", { code: canShowPass ? CLOSE_CODES.restart : code });
   }
 
   /** A pending upgrade goes on meanwhile: a server that is only slow answers that first. */
   function startPolling() {
     polling ??= openPolling(`${origin}/poll/${path}`, {
+      query: pass,
       onOpen: () => {
         probe();
         opened();

@@ -112,7 +112,7 @@ export function enterRoom(stage, inRoom) {
     onFault: stage.broke,
     onCrowd: counted, onPeople: (people) => put({ people }),
     onTold: (told) => put({ told: { ...place.told, ...told } }), onGame: (game) => put({ game }),
-    onLink: (link) => put({ link, checking: false }),
+    onLink: (link, loss) => put({ link, checking: false, lostBy: link === "open" ? undefined : loss?.code ?? place.lostBy }),
     onChecking: checks,
     onSecret: (kind, fresh) => {
       keys.put({ [kind === "host" ? "secret" : kind]: fresh });
@@ -240,6 +240,7 @@ export function enterRoom(stage, inRoom) {
     if (!sameHold(state.held, place.state?.held)) takeHold(state.held);
     put({ me, state });
     if (becomes(me.role)) return;
+    if (leads() && stage.store.get().link === "lost") stage.own.retry(); // the welcome has the pass for a full server
     if (mode === "host" && me.creator) rememberHostedRoom(code);
     if (hold && first) restoreUndo(stage, state);
     student.greet();

@@ -1,5 +1,6 @@
 // The strip above the stage in a room: the code of the room, the person's part in it, and what that
 // person can do.
+import { reasonOf } from "../connection/status.js";
 import { sameRun } from "../text/live-text.js";
 import { crowdWords, exploredRuns, joinedCount, lostWords, NOBODY, offersWords } from "./audience-texts.js";
 import { isOpen, isPlayed } from "./state.js";
@@ -40,6 +41,12 @@ export function whyClosed(code, refusal, mode) {
   if (refusal) return `${refusal.sentence} ${refusal.hint}`.trim();
   if (mode === "screen") return GONE;
   return `${code === CLOSE_CODES.forbidden ? REMOVED : GONE} ${STAYS}`;
+}
+
+/** Why the page is not in its class although it keeps trying; "" for an ordinary loss. @param {Place} place */
+export function whyOutside({ me, lostBy }) {
+  if (lostBy === CLOSE_CODES.full || lostBy === CLOSE_CODES.address) return reasonOf(lostBy).join(" ");
+  return me || lostBy === undefined ? "" : "The server does not answer. Trying again…";
 }
 
 /** @param {Hands} hands */
@@ -83,8 +90,10 @@ function say(text) {
 }
 
 /** @param {Place} place */
-function wordsOf({ over, me, link, mode, exploring, crowd, state, stalled }) {
-  if (over) return over;
+function wordsOf(place) {
+  const { over, me, link, mode, exploring, crowd, state, stalled } = place;
+  const why = over || whyOutside(place);
+  if (why) return why;
   if (!me) return "Joining…";
   if (link !== "open") return "The connection is lost. Coming back…";
   if (mode === "host") {

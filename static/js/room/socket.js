@@ -1,7 +1,7 @@
 // The socket of a room: joins, keeps the state of the room up to date, and after a reconnect takes
 // the same seat again.
 import { createReconnectingSocket } from "../connection/reconnecting-socket.js";
-import { openConnection } from "../connection/transport.js";
+import { keepHostPass, openConnection } from "../connection/transport.js";
 import { showUnsavedNotice } from "../ui/unsaved-notice.js";
 import { foldRoom, isPlayed } from "./state.js";
 import { createUnsavedCommands } from "./unsaved-commands.js";
@@ -191,7 +191,7 @@ function takeGame(room, game) {
 
 /** A server of the version before does not say who created the room: there its host may delete it.
  * @param {Room} room @param {any} frame */
-function welcomed(room, { id, epoch, revision, written, state, now, seat, name, role, token, projector, limits, creator = role === "host" }) {
+function welcomed(room, { id, epoch, revision, written, state, now, seat, name, role, token, projector, host_pass: pass, limits, creator = role === "host" }) {
   if (room.game === "current" && revision !== room.state?.revision) room.game = "outdated";
   const hadQuestion = Boolean(room.state?.question);
   if (state) room.written = written;
@@ -201,6 +201,7 @@ function welcomed(room, { id, epoch, revision, written, state, now, seat, name, 
   room.line.settle(id);
   room.unsaved.clear();
   noteUpToDate(room);
+  if (pass) keepHostPass(pass);
   if (projector) room.options.onSecret("projector", projector);
   if (room.state) room.options.onWelcome({ seat, name, role, token, creator }, room.state);
   room.line.enter();

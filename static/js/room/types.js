@@ -27,6 +27,7 @@
  * @property {boolean} [idle] on a host's page: another host has acted since this one, so the page only follows
  * @property {boolean} stalled the live run should play, but nobody extends it
  * @property {"connecting" | "open" | "lost"} link
+ * @property {number} [lostBy] the code of the last close, until the page is back
  */
 /** @typedef {import("./lead-and-follow.js").Stage & {diagram: {update: (patch: any) => void, turn: () => void},
  *   toast: import("../ui/toast.js").Toast, origin: string, openTab: (tab: string) => void, closePanel: () => void,

@@ -213,7 +213,8 @@ class RoomCreated(Struct, frozen=True):
 class RoomWelcome(Struct, frozen=True):
     """You have joined. `token` gives you the same seat after a reload. `now` is the server's time
     in ms. `creator`: you created this room, and may take the host's role back at any time.
-    `projector`: for hosts, the secret of the projector's link.
+    `projector`: for hosts, the secret of the projector's link. `host_pass`: with it as `pass` in
+    its address, a host's socket for runs or searches gets into a full server.
 
     Without a `state` you have it already: the changes since your revision follow. `written`: the
     `at` of the change `revision`. `restored`: the room lacks changes that you have, so drop your
@@ -235,6 +236,7 @@ class RoomWelcome(Struct, frozen=True):
     written: int
     restored: bool
     projector: str | UnsetType = UNSET
+    host_pass: str | UnsetType = UNSET
     state: RoomState | UnsetType = UNSET
 
 

@@ -33,6 +33,10 @@ class Full(errors.Refused):
     code: ClassVar[str] = "Full"
 
 
+class ServerFull(Exception):
+    """This process has no place for another student's socket. A close code says so."""
+
+
 REMOVED: Final = NotAllowed("The teacher removed you from this class.")
 
 

@@ -11,16 +11,18 @@ body_max_bytes: Final = 4_096
 """bytes of one change in the log; a room's scenario is no longer than that"""
 changes_max: Final = 20_000
 """changes in the log of one room; then it can only be read"""
-seats_max: Final = 1_000
-"""seats ever given out in one room"""
+students_max: Final = 1_000
+"""students in one room, besides its hosts and projectors"""
+seats_max: Final = 5_000
+"""seats ever given out in one room: each tab of a host or projector takes one"""
 rooms_max: Final = 5_000
 """rooms there may be at once"""
 kept_results_max: Final = 20_000
 """expired rooms whose results are kept; beyond that, the oldest results are deleted"""
 teacher_keys_max: Final = 1_000
 """secrets in one request for the list of a teacher's results"""
-sockets_max: Final = 1_000
-"""sockets in rooms in this process"""
+sockets_max: Final = 1_500
+"""sockets in rooms in this process; hosts and projectors have further ones"""
 rooms_per_hour: Final = 20
 """rooms that one address may open in an hour: a school has one address"""
 wrong_codes_per_minute: Final = 10

@@ -45,9 +45,17 @@ def crowded(hub: Hub, join_limits: JoinLimits, command_id: str) -> str | None:
 
 
 async def join(
-    hub: Hub, join_limits: JoinLimits, address: str, asked: RoomJoin, waker: Waker
+    hub: Hub,
+    join_limits: JoinLimits,
+    address: str,
+    asked: RoomJoin,
+    waker: Waker,
+    *,
+    hosts_only: bool,
 ) -> Member:
-    """Join a room. Raises errors.Refused; TOO_MANY_CODES after too many wrong codes."""
+    """Join a room. Raises errors.Refused, TOO_MANY_CODES after too many wrong codes, and ServerFull
+    for a student if the server takes `hosts_only`.
+    """
     try:
         room = await _room(hub, asked, waker)
     except NoRoom:
@@ -57,7 +65,8 @@ async def join(
     try:
         if asked.epoch == room.row.epoch and asked.revision > room.state.revision:
             await hub.refresh(room)  # the client knows later changes from another worker
-        return Member(hub, room, await take_seat(hub.database, room, asked), asked, waker)
+        seat = await take_seat(hub.database, room, asked, hosts_only=hosts_only)
+        return Member(hub, room, seat, asked, waker)
     except BaseException:
         hub.leave(room, waker)
         raise

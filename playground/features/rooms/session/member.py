@@ -45,6 +45,7 @@ from playground.features.rooms.session.run_subscription import RunSubscription
 from playground.features.rooms.storage import store
 from playground.infrastructure.database.erasure import erase_deleted_rows
 from playground.infrastructure.security.token_bucket import TokenBucket
+from playground.infrastructure.transport.admission import new_pass
 from playground.runs.simulator.simulation_thread import perform_on
 from playground.runs.wire.frames import WIRE_VERSION, Ack
 from protocols import errors, parse
@@ -140,6 +141,7 @@ class Member:
                 written=self.room.written[-1],
                 restored=bool(join.epoch) and not same_past,
                 projector=projector_secret(row.id, row.epoch) if self.on_host_page else UNSET,
+                host_pass=new_pass() if self.on_host_page else UNSET,
                 state=UNSET if resumes else state,
             )
         )

@@ -7,7 +7,13 @@ from typing import NamedTuple
 from playground.features.rooms.live.live_room import LiveRoom
 from playground.features.rooms.model import access_codes
 from playground.features.rooms.model.frames import RoomJoin
-from playground.features.rooms.model.refusals import REMOVED, Locked, NotAllowed, no_room
+from playground.features.rooms.model.refusals import (
+    REMOVED,
+    Locked,
+    NotAllowed,
+    ServerFull,
+    no_room,
+)
 from playground.features.rooms.model.state import Power, RoomState, Seated
 from playground.features.rooms.storage import store
 from playground.features.rooms.storage.store import StoredSeat
@@ -21,10 +27,14 @@ class TakenSeat(NamedTuple):
     token: str
 
 
-async def take_seat(database: Database, room: LiveRoom, join: RoomJoin) -> TakenSeat:
-    """The seat of the client's token, or a new one. Raises errors.Refused."""
+async def take_seat(
+    database: Database, room: LiveRoom, join: RoomJoin, *, hosts_only: bool
+) -> TakenSeat:
+    """The seat of the client's token, or a new one. Raises errors.Refused or ServerFull."""
     place = await seat_of_token(database, room, join.token)
     power = await _power(database, room, join.secret, place)
+    if hosts_only and not power and not (place and room.state.kind_of(place.seat) != "viewer"):
+        raise ServerFull
     if place and _suits(room.state, place.seat, power):
         if place.seat.number in room.state.removed:
             raise REMOVED

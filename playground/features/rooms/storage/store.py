@@ -198,8 +198,8 @@ def take_seat(row: RoomRow, power: Power, revision: int) -> tuple[StoredSeat, st
         if not Room.objects.filter(id=row.id).update(seats=F("seats") + 1):
             raise no_room()
         number = Room.objects.values_list("seats", flat=True).get(id=row.id)
-        if number > room_limits.seats_max and not creator:
-            raise Full("Every seat of this class is taken.", "Ask its teacher.")
+        if not creator:
+            _check_free_seat(row.id, kind, number)
         name = pseudonym(row.epoch, number)
         kept = Seat(room_id=row.id, number=number, kind=kind, since=revision, name=name)
         kept.token_hash = access_codes.hashed(secret)
@@ -207,6 +207,18 @@ def take_seat(row: RoomRow, power: Power, revision: int) -> tuple[StoredSeat, st
     ticket = access_codes.Ticket(row.id, row.epoch, number, secret)
     seated = Seated(number, kind, revision, creator)
     return StoredSeat(seated, name, kept.token_hash), access_codes.token(ticket)
+
+
+def _check_free_seat(room: int, kind: Kind, number: int) -> None:
+    """Raises Full. Hosts and projectors take no student's seat, and removed students keep none."""
+    if kind == "viewer" and number > room_limits.students_max:
+        students = Seat.objects.filter(room_id=room, kind="viewer")
+        if students.exclude(number__in=removed_seats(room)).count() >= room_limits.students_max:
+            most = f"This class is full: it has {room_limits.students_max:,} students."
+            raise Full(most, "Ask its teacher.")
+    if number > room_limits.seats_max:
+        most = f"This class has been joined {room_limits.seats_max:,} times, which is the limit."
+        raise Full(most, "Its teacher can start another class.")
 
 
 def seat(room: int, number: int) -> StoredSeat | None:

@@ -2,6 +2,7 @@
 // and how to join.
 import { LAYERS, SLIDE_EVENT } from "./slide.js";
 import { crowdWords, NOBODY } from "../audience-texts.js";
+import { whyOutside } from "../header.js";
 import { nodesFit } from "../../present/scaling.js";
 import { byId, set, setText, show } from "../../ui/dom.js";
 import { fitText } from "../../ui/fit-text.js";
@@ -39,7 +40,7 @@ export function createProjector(place) {
     });
     show(byId("projector-found"), !slide && Boolean(place.state?.found));
     drawProgress(slide?.progress);
-    const warning = place.over || (place.me && place.link !== "open" ? OFFLINE : place.stalled ? STALLED : "");
+    const warning = place.over || whyOutside(place) || (place.me && place.link !== "open" ? OFFLINE : place.stalled ? STALLED : "");
     setText(byId("projector-warning"), warning);
     show(byId("room-card"), !warning);
     // Fitting takes many layouts, and a vote changes none of the fitted texts.

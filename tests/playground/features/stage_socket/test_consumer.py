@@ -53,6 +53,12 @@ class Page(WebsocketCommunicator):
         return self.folder
 
 
+def all_places_are_free() -> bool:
+    is_admitted = RunSocket.admission.admit("probe", 1)
+    RunSocket.admission.release("probe")
+    return is_admitted
+
+
 @pytest.fixture
 async def page(caplog: pytest.LogCaptureFixture) -> AsyncIterator[Page]:
     page = Page()
@@ -60,7 +66,7 @@ async def page(caplog: pytest.LogCaptureFixture) -> AsyncIterator[Page]:
     assert connected
     yield page
     await page.disconnect()
-    assert RunSocket.sockets == 0
+    assert all_places_are_free()
     assert not [one for one in caplog.records if one.levelno >= logging.WARNING]
 
 
@@ -195,7 +201,7 @@ async def test_a_page_that_leaves_stops_its_run() -> None:
     await page.disconnect()
     await asyncio.sleep(0.01)
     assert len(asyncio.all_tasks()) < len(before)
-    assert RunSocket.sockets == 0
+    assert all_places_are_free()
 
 
 async def test_no_message_goes_through_a_thread(monkeypatch: pytest.MonkeyPatch) -> None:

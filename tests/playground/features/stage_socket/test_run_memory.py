@@ -10,6 +10,7 @@ from playground.features.stage_socket.run_memory import RunMemory
 class Somebody(NamedTuple):
     name: str
     busy: bool = False
+    is_host: bool = False
 
 
 def test_who_was_unheard_of_for_longest_lets_go_first() -> None:
@@ -33,3 +34,10 @@ def test_a_busy_one_is_spared_while_there_is_an_idle_one() -> None:
     assert run_memory.keep(last, 41, room=100) == [idle]
     assert run_memory.keep(last, 60, room=100) == [last]
     assert run_memory.keep(idle, 200, room=100) == [idle]
+
+
+def test_a_busy_host_is_spared_although_its_run_is_the_largest() -> None:
+    run_memory: RunMemory[Somebody] = RunMemory()
+    host, student = Somebody("h", busy=True, is_host=True), Somebody("s", busy=True)
+    assert run_memory.keep(host, 80, room=100) == []
+    assert run_memory.keep(student, 30, room=100) == [student]

@@ -86,7 +86,7 @@ async def test_a_class_fits_into_the_select_of_windows_and_more_are_refused(
         kept.callback(site.stop)
         code = (await new_room(site.url))["code"]
         viewers = [Person([site.url], code) for _ in range(100)]
-        idle = [connected() for _ in range(6 * len(viewers))]
+        idle = [connected() for _ in range(5 * len(viewers))]
         async with people(*viewers):
             await gathered(one.shown() for one in viewers)
             assert not site.complaints()

@@ -23,13 +23,13 @@ class RoomPlay(Struct, forbid_unknown_fields=True, frozen=True):
     seats that play too, but are not connected just now.
     """
 
-    seats: Annotated[list[Seat], Meta(max_length=room_limits.players_max)]
+    seats: Annotated[list[Seat], Meta(max_length=room_limits.students_max)]
     timeout: Annotated[int, Meta(ge=0, le=room_limits.move_seconds_max)] = 0
     traitors: Annotated[int, Meta(ge=0, le=64)] = 0
     who: Annotated[list[Node], Meta(max_length=64)] = []
     blind: bool = False
     scenario: Text = ""
-    away: Annotated[list[Seat], Meta(max_length=room_limits.seats_max)] = []
+    away: Annotated[list[Seat], Meta(max_length=room_limits.students_max)] = []
 
 
 class RoomAct(Struct, forbid_unknown_fields=True, frozen=True):

@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 from playground.features.rooms.live.run_cache import RunCache
 from playground.features.rooms.model import room_limits
 from playground.features.rooms.model.commands import Decision, Request, decide
-from playground.features.rooms.model.frames import PlayheadSet, RoomCommand, write
+from playground.features.rooms.model.frames import PlayheadSet, RoomCommand, read_command, write
 from playground.features.rooms.model.game import moves as game_moves
 from playground.features.rooms.model.game.masked_run import masked_name, masked_run
 from playground.features.rooms.model.game.player_view import view_of_game
@@ -232,10 +232,17 @@ def test_who_is_taken_out_plays_no_more_and_another_takes_over():
         table.do(HOST, "cast", RoomCast(8, "7"))
 
 
+def test_a_full_hall_plays_with_as_many_as_a_game_takes():
+    seats = list(range(3, room_limits.students_max + 3))
+    _, command = read_command(json.dumps({"id": "c", "play": {"seats": seats}}))
+    cast = Table(seats=command.play.seats).begin().game.cast
+    assert sum(map(len, cast.values())) == room_limits.players_max
+
+
 def test_students_who_are_away_get_the_last_nodes_and_the_last_turns():
     assert Table(seats=[4]).begin(away=[2, 3, 4]).game.cast == {"0": [4], "1": [3], "2": [2]}
     assert Table(seats=[]).begin(away=[2]).game.cast == {"0": [2]}
-    full = Table().begin(away=list(range(6, room_limits.seats_max))).game
+    full = Table().begin(away=list(range(6, room_limits.students_max))).game
     assert sorted(seats[0] for seats in full.cast.values()) == FOUR
     assert sum(map(len, full.cast.values())) == room_limits.players_max
 
