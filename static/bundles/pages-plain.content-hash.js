@@ -1,2 +1,2 @@
 //# allFunctionsCalledOnLoad
-import{zc as o}from"./shared-72bdcfc6.content-hash.js";o(document);
+import{Ac as o}from"./shared-72bdcfc6.content-hash.js";o(document);

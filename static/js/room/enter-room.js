@@ -56,6 +56,9 @@ export const changedByOthers = (changes, seat) => changes === null || changes.so
 const shownByServer = (changes) =>
   Boolean(changes?.some(({ kind, body }) => body.evidence || ((body.position || kind === "ask") && body.scenario)));
 
+/** @param {RoomChange[] | null} changes */
+const opensVote = (changes) => changes?.some(({ body }) => body.options || body.to === "vote2");
+
 /** The seat that has last chosen what the class sees, if any of these changes says so.
  * @param {RoomChange[] | null} changes */
 const lastToLead = (changes) =>
@@ -91,6 +94,8 @@ export function enterRoom(stage, inRoom) {
   let isOvertaken = false;
   /** The events of a hold lack their verdicts, which their digest does not show. */
   let lacksVerdicts = false;
+  /** The notice that a vote did not count would be untrue beside the next vote. */
+  let nextVote = new AbortController();
   const socket = createRoomSocket({
     origin: stage.origin,
     hello: () => {
@@ -124,7 +129,7 @@ export function enterRoom(stage, inRoom) {
       if (command && "extend" in command) return; // usually somebody else was first
       const dialog = [...page.querySelectorAll("dialog")].findLast(({ open }) => open);
       if (dialog && mode === "host") showInDialog(dialog, `${sentence} ${hint}`.trim());
-      else stage.toast(sentence, { hint, bad: true });
+      else stage.toast(sentence, { hint, bad: true, until: command?.vote && nextVote.signal });
       desk?.draw(place);
       runSwitch?.refused();
       mine?.refused();
@@ -310,6 +315,10 @@ export function enterRoom(stage, inRoom) {
     if (leavesGame && !place.exploring) stage.branches.opening(state.scenario);
     const answered = place.state?.question && !state.question && !state.lesson && !place.game;
     if (answered && mode === "viewer") stage.closePanel(); // on a phone, the empty tab covers the narration
+    if (opensVote(changes)) {
+      nextVote.abort();
+      nextVote = new AbortController();
+    }
     const gatheredBefore = place.state?.gathered;
     // The stage may be further already than what it has told the room.
     const isEcho = hold && !isLateEcho && !runSwitch?.isSwitching() && changes?.every(({ kind, actor }) =>

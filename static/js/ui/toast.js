@@ -6,8 +6,8 @@ const MOST = 3;
 
 /** @param {HTMLElement} root */
 export function createToasts(root) {
-  /** @param {string} text @param {{hint?: string, bad?: boolean, stays?: boolean, code?: string}} [more] */
-  function toast(text, { hint = "", bad = false, stays = bad, code = "" } = {}) {
+  /** @param {string} text @param {{hint?: string, bad?: boolean, stays?: boolean, code?: string, until?: AbortSignal}} [more] */
+  function toast(text, { hint = "", bad = false, stays = bad, code = "", until } = {}) {
     const close = crossButton("Dismiss", () => note.remove());
     const note = el("div", { class: bad ? "toast toast-bad" : "toast" },
       el("div", {}, el("p", {}, text), hint && el("p", { class: "small muted" }, hint),
@@ -15,6 +15,7 @@ export function createToasts(root) {
     while (root.childElementCount >= MOST) root.firstElementChild?.remove();
     root.append(note);
     if (!stays) setTimeout(() => note.remove(), STAY_MS);
+    until?.addEventListener("abort", () => note.remove());
   }
   return toast;
 }

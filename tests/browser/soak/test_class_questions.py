@@ -2,7 +2,7 @@
 
 from playwright.sync_api import expect
 
-from tests.support.browser.lesson import Profile, at, begin, confirm, words
+from tests.support.browser.lesson import STILL, Profile, at, begin, confirm, words
 from tests.support.browser.questions import ask_yes_or_no, asked, open_desk, press, unfold, vote
 
 
@@ -62,3 +62,31 @@ def test_a_question_about_a_restart_adds_the_restart_to_the_run(profile: Profile
 
     press(lesson, "Done")
     expect(lesson.host.row("recover:worker@32")).to_have_attribute("data-sort", "fault")
+
+
+HOLD_BACK_VOTES = """() => {
+  const send = WebSocket.prototype.send;
+  WebSocket.prototype.send = function (frame) {
+    if (frame.includes('"vote"')) window.sendVote = () => send.call(this, frame);
+    else send.call(this, frame);
+  };
+}"""
+
+
+def test_a_vote_that_arrives_after_the_close_is_never_shown_as_counted(profile):
+    lesson = begin(profile, **STILL)
+    host, phone = lesson.host, lesson.phone(**STILL)
+    open_desk(lesson).get_by_role("button", name="Ask: ").first.click()
+    phone.page.evaluate(HOLD_BACK_VOTES)
+    asked(phone).get_by_role("radio").first.check()
+    host.page.get_by_role("button", name="Close the vote and discuss").evaluate(
+        "button => { button.click(); button.click(); }"
+    )
+    expect(asked(phone)).to_contain_text("with your neighbour")
+    assert "your vote" not in asked(phone).inner_text()
+    phone.page.evaluate("sendVote()")
+    expect(phone.page.locator("#toasts")).to_contain_text("after the close and does not count")
+    press(lesson, "Vote again")
+    expect(asked(phone)).to_contain_text("Vote again")
+    for stage in (phone, host):
+        expect(stage.page.locator("#toasts")).to_be_empty()

@@ -97,8 +97,7 @@ def closes_round(state: RoomState, name: str, wanted: Any) -> bool:
         return False
     if name == "phase":
         return bool(wanted.question == question.number and wanted.to != "vote2")
-    in_tour = state.lesson is not None and name in ("step", "lesson")
-    return in_tour or name in ("unmask", "endgame", "close")
+    return name in ("unmask", "endgame", "close")
 
 
 def accepts(state: RoomState, vote: RoomVote) -> bool:

@@ -9,6 +9,7 @@
  * @property {boolean} [revealing] the run plays towards the event that answers
  * @property {number} voted in the vote that is open
  * @property {number} here viewers
+ * @property {boolean} [closing] the server waits for the last votes
  */
 
 const VOTES = ["First vote", "Second vote"];
@@ -42,21 +43,19 @@ export const NEXT_PHASES = {
 /** @param {number} votes */
 export const votesWords = (votes) => `${votes} ${votes === 1 ? "vote" : "votes"}`;
 
-/** The server's `closing_seconds` is the second that this names.
- * @param {number} voted @param {number} here @param {boolean} [closing] the server waits for the last votes */
-export function votedWords(voted, here, closing) {
-  const count = `${voted} of ${Math.max(here, voted)} ${voted === 1 && here <= 1 ? "has" : "have"} voted`;
-  return closing ? `${count}. Closing in one second…` : count;
-}
+/** @param {number} voted @param {number} here @param {boolean} [closing] the server waits for the last votes */
+export const votedWords = (voted, here, closing) => (closing ? `${voted} voted. Closing…`
+  : `${voted} of ${Math.max(here, voted)} ${voted === 1 && here <= 1 ? "has" : "have"} voted`);
 
 /** @param {number} done @param {number} here */
 export const isEverybody = (done, here) => done >= Math.max(here, 1);
 
 /** @param {Question} question @param {Seat} seat */
-export function stanceText(question, { mode, chosen, sending, revealing, voted, here }) {
+export function stanceText(question, { mode, chosen, sending, revealing, voted, here, closing }) {
   if (revealing) return "Watch what happens.";
   const now = openVote(question.phase);
   if (question.phase === "reveal") return mode === "screen" ? "" : verdictOn(question, chosen);
+  if (mode === "host" && closing) return "Votes count for one more second."; // `closing_seconds` on the server
   if (mode === "host" && now && isEverybody(voted, here)) {
     return now === 1 ? "Everybody has voted. Nobody sees counts yet." : "Everybody has voted.";
   }

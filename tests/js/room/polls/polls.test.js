@@ -26,6 +26,7 @@ test("a viewer is told what to do, and that the choice is in", () => {
   assert.match(said("vote2", { chosen: [1, 0] }), /choice is in: A/);
   assert.match(stanceText(QUESTION, seat({ mode: "screen" })), /phone/);
   assert.match(said("vote1", { mode: "host", voted: 0, here: 0 }), /class votes/);
+  assert.match(said("vote1", { mode: "host", voted: 1, here: 1, closing: true }), /one more second/);
   assert.match(said("vote1", { mode: "host", voted: 99, here: 100 }), /class votes/);
   assert.match(said("vote1", { mode: "host", voted: 100, here: 100 }), /^Everybody has voted/);
 });
@@ -56,6 +57,7 @@ test("only a premise that the server names is set apart", () => {
 
 test("numbers in words", () => {
   assert.equal(votedWords(17, 24), "17 of 24 have voted");
+  assert.equal(votedWords(17, 24, true), "17 voted. Closing…");
   assert.equal(votedWords(1, 1), "1 of 1 has voted");
   assert.equal(votedWords(3, 2), "3 of 3 have voted", "who has left has voted all the same");
   assert.deepEqual([0, 5].map(letter), ["A", "F"]);
