@@ -19,6 +19,7 @@ from protocols.teaching.homework.headings import (
     STUDENT_HEADING,
     has_name,
     is_personal,
+    is_written_time,
     suggests_teacher,
 )
 from protocols.teaching.homework.link_search import Link
@@ -91,7 +92,9 @@ def _may_have_answers(column: Column, width: int) -> bool:
         return False
     if PERSON_HEADING.fullmatch(name) or GRADE_HEADING.fullmatch(name):
         return False
-    return not all(map(is_personal, filled)) if filled else bool(name)
+    if not filled:
+        return bool(name)
+    return not all(is_personal(one) or is_written_time(one) for one in filled)
 
 
 def _headings(column: Column, has_header: bool) -> list[str]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 from typing import Final
 
 UNDECODED: Final = re.compile("[\udc80-\udcff]")
@@ -12,6 +13,23 @@ PERSONAL_CELL: Final = re.compile(
     r"\d{4,}|[^\s@]+@[^\s@]+\.\w+|\d{1,4}([-./])\d{1,2}\1\d{1,4}(?:[ T,].*)?"
 )
 """a student's number, mail address or time of handing in, which no header has"""
+_WORD: Final = r"[^\s\d,-]+"
+_DAY: Final = r"\d\d?(?:st|nd|rd|th|er|\.)?"
+_CLOCK: Final = rf"\d\d?[:.]\d\d(?::\d\d)?(?: ?{_WORD}){{0,2}}(?: ?[+-][\d:]+)?"
+WRITTEN_TIME: Final = re.compile(
+    rf"(?:(?:{_WORD},? )?(?:{_DAY} (?:de )?{_WORD},? (?:de )?"
+    rf"|{_WORD} {_DAY},? (?:{_CLOCK} )?)\d{{4}}"
+    rf"|\d\d?-{_WORD}-\d{{2,4}}|\d{{4}}(?:{_WORD} ?\d\d?){{2}}[日일])"
+    rf"(?:,? (?:{_WORD} )?{_CLOCK})?|{_CLOCK}"
+)
+"""a date with the month's name in any language, or a time of day. A heading may have this form."""
+WRITTEN_TIME_MAX_CHARS: Final = 80
+SUMMARY_LABEL: Final = re.compile(
+    r"points possible|max(?:imum|\.)? points|totals?|(?:(?:overall|group|class) )?average"
+    r"|(?:gesamt|gruppen)?durchschnitt|summe",
+    re.IGNORECASE,
+)
+"""what stands in place of a student's name in a row of totals"""
 PERSON_HEADING: Final = re.compile(
     r"(?:(?:first|last|full|user|student|your|sur|vor|nach|vollst.ndiger)[ _]?)?(?:names?|id)"
     r"|nom|nombre|timestamp|(?:start|completion|last modified) time|e-?mail(?:[ -]add?resse?)?",
@@ -45,6 +63,17 @@ def has_name(name: str, asked: str) -> bool:
 def is_personal(cell: str) -> bool:
     """Whether it has the form of `PERSONAL_CELL`."""
     return bool(PERSONAL_CELL.fullmatch(cell.strip()))
+
+
+def is_written_time(cell: str) -> bool:
+    """Whether it has the form of `WRITTEN_TIME`."""
+    text = " ".join(cell.split())
+    return len(text) <= WRITTEN_TIME_MAX_CHARS and bool(WRITTEN_TIME.fullmatch(text))
+
+
+def is_summary(row: Sequence[str]) -> bool:
+    """Whether the row begins with a `SUMMARY_LABEL`."""
+    return bool(SUMMARY_LABEL.fullmatch(next(filter(None, map(str.strip, row)), "")))
 
 
 def is_usual_heading(cell: str) -> bool:

@@ -13,7 +13,7 @@ from protocols.teaching.homework.answer_columns import (
     source_sentence,
 )
 from protocols.teaching.homework.header_row import Row, first_answer_row, may_be_header
-from protocols.teaching.homework.headings import has_name
+from protocols.teaching.homework.headings import has_name, is_summary
 from protocols.teaching.homework.link_search import links_in
 from protocols.teaching.homework.marking import NO_LINK, Mark, Marker
 
@@ -21,7 +21,7 @@ PLAIN_QUOTES: Final = str.maketrans({"“": '"', "”": '"', "…": "..."})
 
 
 class MarkedTable(NamedTuple):
-    """All rows have the same length. There are no marks for titles, the header and blank rows.
+    """All rows have the same length. Titles, the header, totals and blank rows have no marks.
 
     `source` says which columns and rows were marked, where that is not obvious.
     """
@@ -42,7 +42,8 @@ def marked_table(rows: Sequence[Row], marker: Marker, column: str | None) -> Mar
     first = first_answer_row(padded, links, marker, column)
     above = padded[:first]
     names = above.pop() if above else [f"column {number + 1}" for number in range(width)]
-    students = [at for at in range(first, len(rows)) if "".join(rows[at]).strip()]
+    filled = (at for at in range(first, len(rows)) if "".join(rows[at]).strip())
+    students = [at for at in filled if any(links[at]) or not is_summary(rows[at])]
     columns = [
         Column(
             at + 1,

@@ -81,4 +81,30 @@ def test_the_question_names_the_candidates(check):
 
 def test_a_row_of_totals_is_no_failed_student(check):
     text = f"Name,Answer,Points\nPoints Possible,,10\nAda,{RIGHT},\nBo,{WRONG},\nOverall average,,"
-    assert "1 of 2 solved, 1 not solved. 2 rows have no link." in check(CHALLENGE, text).said
+    checked = check(CHALLENGE, f"{text}\nMax,,\nTotal,{RIGHT},")
+    assert "2 of 3 solved, 1 not solved. 1 row has no link." in checked.said
+    assert [row["solved"] for row in checked.marks()] == ["", "yes", "no", "", "no", "yes"]
+
+
+@pytest.mark.parametrize(
+    "time",
+    [
+        "5 Jan 2027",
+        "05-Jan-27",
+        "Jan 5th, 2027 at 10:15 AM",
+        "Tuesday, 5 January 2027, 10:15 AM",
+        "Tue Jan  5 10:15:00 2027",
+        "5. März 2027 10:15",
+        "5 de enero de 2027",
+        "2027年1月5日 10:15",
+        "10:15",
+    ],
+)
+def test_a_column_of_dates_has_no_answers(check, time: str):
+    text = f'Name,Submitted,Run\nAda,"{time}",{RIGHT}\nBo,"{time}",{WRONG}'
+    assert "1 of 2 solved" in check(CHALLENGE, text).said
+
+
+@pytest.mark.parametrize("answer", ["I tried 5 runs", "drop 1 of 20", "5 Jan 2027: no idea"])
+def test_a_column_of_words_with_numbers_may_have_answers(check, answer: str):
+    assert check(CHALLENGE, f"Name,Submitted,Run\nAda,{answer},{RIGHT}").status == 2
