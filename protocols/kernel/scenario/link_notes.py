@@ -129,9 +129,9 @@ def read_notes(link: str) -> Notes:
             key, text, problem = _read_note(value, notes)
             notes |= {key: text} if key else {}
         elif name.startswith("note.") and key:
-            declared, problem = _with_field(pictures.get(key, NOTHING_DECLARED), name[5:], value)
+            before = pictures.get(key, NOTHING_DECLARED)
+            declared, problem = _with_field(before, name[5:], value, tick_of_key(key))
             pictures |= {key: declared} if declared != NOTHING_DECLARED else {}
-            problem = problem and f"The picture at tick {tick_of_key(key)} {problem}"
         problems.append(problem)
     return Notes(title, notes, tuple(dict.fromkeys(filter(None, problems))), pictures)
 
@@ -152,20 +152,22 @@ def _read_note(value: str, known: Mapping[str, str]) -> tuple[str, str, str]:
     return next(one for one in chain([key], further) if one not in known), text, ""
 
 
-def _with_field(declared: Declared, name: str, value: str) -> tuple[Declared, str]:
-    """Gives the changed declaration, or else the end of a sentence that says what is wrong."""
-    text, problem = read_text(value, name, DECLARED_MAX_CHARS)
+def _with_field(declared: Declared, name: str, value: str, tick: int) -> tuple[Declared, str]:
+    """Gives the changed declaration, or else a sentence that says what is wrong."""
+    text, problem = read_text(value, f"A part of the picture at tick {tick}", DECLARED_MAX_CHARS)
+    if name == "cells" and len(declared.cells) >= CELLS_MAX:
+        problem = f"The picture at tick {tick} has more than {CELLS_MAX} patterns of cells."
     changed: Any = None
     if name == "start" and re.fullmatch("[0-9]{1,9}", text):
         changed = int(text)
-    elif name == "cells" and len(declared.cells) < CELLS_MAX:
+    elif name == "cells":
         changed = (*declared.cells, text)
     elif name in ("whole", "fields") and text == "1":
         changed = True
     elif name in ("messages", "view", "end") or (name == "picture" and text in get_args(Picture)):
         changed = text
     if problem or not text or changed is None:
-        return declared, "has a part that cannot be read."
+        return declared, problem or f"The picture at tick {tick} has a part that cannot be read."
     return declared._replace(**{name: changed}), ""
 
 

@@ -118,9 +118,9 @@ export function readNotes(fragment) {
       if (key) notes.set(key, { text: read.text });
       problems.add(read.problem);
     } else if (found && note) {
-      const declared = readPart(part, value, note);
+      const { declared, problem } = readPart(part, value, note, tickOfKey(key));
       if (declared) notes.set(key, { ...note, ...declared });
-      else problems.add(`The picture at tick ${tickOfKey(key)} has a part that cannot be read.`);
+      else problems.add(problem);
     }
   }
   return { title: title.text, notes, problems: [...problems].filter(Boolean) };
@@ -144,12 +144,24 @@ function readNote(value, known) {
   return { key: known.has(key) ? freeKey(tickOfKey(key), known) : key, text, problem };
 }
 
-/** @param {string} name @param {string} value @param {Note} note @returns {Partial<Declared> | null} */
-function readPart(name, value, { cells = [] }) {
-  const { text } = readText(value, name, DECLARED_MAX_CHARS);
+/** `problem` counts only if nothing is `declared`.
+ * @param {string} name @param {string} value @param {Note} note @param {number} tick */
+function readPart(name, value, { cells = [] }, tick) {
+  if (name === "cells" && cells.length >= CELLS_MAX) {
+    return { declared: null, problem: `The picture at tick ${tick} has more than ${CELLS_MAX} patterns of cells.` };
+  }
+  const { text, problem } = readText(value, `A part of the picture at tick ${tick}`, DECLARED_MAX_CHARS);
+  return {
+    declared: declaredIn(name, text, cells),
+    problem: problem || `The picture at tick ${tick} has a part that cannot be read.`,
+  };
+}
+
+/** @param {string} name @param {string} text @param {string[]} cells @returns {Partial<Declared> | null} */
+function declaredIn(name, text, cells) {
   if (!text) return null;
   if (name === "start") return /^\d{1,9}$/.test(text) ? { start: Number(text) } : null;
-  if (name === "cells") return cells.length < CELLS_MAX ? { cells: [...cells, text] } : null;
+  if (name === "cells") return { cells: [...cells, text] };
   if (name === "whole" || name === "fields") return text === "1" ? { [name]: true } : null;
   const isPicture = name === "picture" && ["diagram", "view", "map"].includes(text);
   return isPicture || ["messages", "view", "end"].includes(name) ? { [name]: text } : null;

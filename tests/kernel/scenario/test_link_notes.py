@@ -38,7 +38,9 @@ def test_notes_have_the_released_form_and_survive_chat_programs(case: dict[str, 
 
 @pytest.mark.parametrize("case", CASES["read"])
 def test_typed_and_damaged_links_give_what_can_be_read(case: dict[str, Any]) -> None:
-    expected = Notes(case["title"], dict(case["notes"]), tuple(case["problems"]))
+    texts = {one[0]: one[1] for one in case["notes"]}
+    pictures = {one[0]: declared_of(one[2]) for one in case["notes"] if one[2:]}
+    expected = Notes(case["title"], texts, tuple(case["problems"]), pictures)
     assert read_notes(case["fragment"]) == expected
 
 
