@@ -16,7 +16,7 @@ import json
 import sys
 import traceback
 from collections.abc import Iterable, Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from time import monotonic
 from typing import Any, Final
 
@@ -109,6 +109,7 @@ def _obey(words: list[str], program: str, save: SaveWebPage | None) -> int:
         return _lesson(with_file_loaded(expanded(plain), needs_protocol=False))
     if command == "check":
         return _check(options, plain, program)
+    plain = [_link_on_standard_input() if word == "-" else word for word in plain]
     options.run_command = run_command(program, plain)
     plain = with_file_loaded(plain, needs_protocol=command != "list")
     if command == "export":
@@ -118,6 +119,14 @@ def _obey(words: list[str], program: str, save: SaveWebPage | None) -> int:
     doers = {"list": _list, "show": _show, "run": _run, "measure": _measure, "find": _find}
     doers["shrink"] = _shrink
     return doers[command](options, plain)
+
+
+def _link_on_standard_input() -> str:
+    """A link with many notes can be longer than the operating system lets an argument be."""
+    with suppress(OSError, UnicodeDecodeError):
+        if sys.stdin and (link := sys.stdin.read().strip()):
+            return link
+    raise protocols.Refused("“-” stands for a link on standard input, but there is none.")
 
 
 def _new(plain: list[str], program: str) -> int:

@@ -251,7 +251,7 @@ def read(command: str, words: list[str], program: str) -> tuple[argparse.Namespa
     parser = _parser(command, program)
     options, plain = parser.parse_known_args(words)
     options.command = command
-    no_options = ("--", "-") if command == "check" else ("--",)
+    no_options = ("--",) if command in ("new", "lesson", "list") else ("--", "-")
     unknown = next((one for one in plain if one.startswith("-") and one not in no_options), None)
     if unknown is not None:
         known = ", ".join(key for key in parser._option_string_actions if key.startswith("--"))

@@ -22,7 +22,7 @@ from protocols.kernel.common.errors import (
 )
 from protocols.kernel.common.limits import nodes_max, text_max_chars, ticks_max
 from protocols.kernel.scenario.intervention_grammar import parse_intervention
-from protocols.kernel.scenario.link_text import ENCODED_MAX_CHARS, split_link
+from protocols.kernel.scenario.link_text import ENCODED_MAX_CHARS, split_link, without_long_fragment
 from protocols.kernel.scenario.scenario import LIVE_UNTIL, Scenario
 from protocols.kernel.scenario.validation import legal
 
@@ -39,8 +39,8 @@ def parse_scenario(text: str, find: Find) -> Scenario:
 
     Raises a Refused that names the key, its value and what is allowed.
     """
-    if _is_too_long(text):
-        raise _too_long(text)
+    if too_long := _too_long(text):
+        raise too_long
     protocol, parts = protocol_and_pieces(text, find)
     return _build(protocol, [_pair(part) for part in parts])
 
@@ -72,10 +72,10 @@ def salvage(text: str, find: Find) -> tuple[Scenario, list[Refused]]:
     Raises Malformed only where the text names no protocol.
     """
     problems: list[Refused] = []
-    too_long = _is_too_long(text)
+    too_long = _too_long(text)
     protocol, parts = protocol_and_pieces(text[:text_max_chars] if too_long else text, find)
     if too_long:
-        problems.append(_too_long(text))
+        problems.append(too_long)
         parts = parts[:-1]  # cut in two
     pairs: list[tuple[str, str]] = []
     for part in parts:
@@ -113,14 +113,19 @@ def _settled(
     return kept
 
 
-def _is_too_long(text: str) -> bool:
-    """An escape counts as one character, so that the longest scenario can still be shared."""
-    return len(text) > ENCODED_MAX_CHARS or len(unquote(text)) > text_max_chars
-
-
-def _too_long(text: str) -> LimitReached:
+def _too_long(link: str) -> LimitReached | None:
+    """The limit is for the scenario, from its slug to the fragment. An escape counts as one
+    character, so that the longest scenario can still be shared.
+    """
+    text = without_long_fragment(link)
+    length = len(text)
+    if text_max_chars < length <= ENCODED_MAX_CHARS:
+        place, mark, query = unquote(text).partition("?")
+        length = len(place) - place.rfind("/", 0, -1) - 1 + len(mark + query)
+    if length <= text_max_chars:
+        return None
     return LimitReached(
-        f"The link is too long: {len(text)} characters.", f"At most {text_max_chars}."
+        f"The link is too long: {length} characters before its #.", f"At most {text_max_chars}."
     )
 
 

@@ -39,12 +39,22 @@ _AMPERSAND: Final = re.compile(r"&(?:amp;|amp%3B|#0*38;|#x26;)+", re.IGNORECASE)
 _ESCAPES: Final = re.compile(r"(?:%(?!2B)[0-9A-F]{2})+", re.IGNORECASE)
 # Behind a tracking key, `%23` may also be a hashtag; the key that follows tells them apart.
 _FRAGMENT: Final = re.compile("#|%23(?:goal|sees|vs|title|note|e|t)=")
+_FIRST_FIELD: Final = re.compile(
+    r"#[a-z.&]+=|%(?:25)*23(?:goal|sees|vs|title|note|name|label|src|step|e|t)[.a-z]*(?:=|%(?:25)*3D)"
+)
 _LINE_BREAK: Final = re.compile(r"[\r\n][\s>]*")  # with the quote marks of a mail
 _PLAIN_PIECE: Final = re.compile(r"[\w.]+=[\w~:@,/=*.-]*[^\W_]", re.ASCII)
 
 
+def without_long_fragment(text: str) -> str:
+    """Notes, code or a second run may make a link far longer than the limit of its query."""
+    found = len(text) > text_max_chars and _FIRST_FIELD.search(text)
+    return text[: found.start()] if found else text
+
+
 def split_link(text: str, parameters: Container[str] = ()) -> tuple[str, list[str]]:
     """The slug and the `key=value` pieces of a link, which may stand below a title."""
+    text = without_long_fragment(text)
     if "[" in text.partition("?")[0]:  # Markdown's [title](link)
         text = text.split("](", 1)[-1]
     if mark := re.search(r"/[\s>]*(?:\?|%3[Ff])", text) or re.search(r"\?(?=\S)", text):
@@ -68,6 +78,7 @@ def query_pieces(query: str, parameters: Container[str] = ()) -> list[str]:
 
     The protocol's `parameters` stay, even if one has the name of a tracking key.
     """
+    query = without_long_fragment(query)
     if len(query) > ENCODED_MAX_CHARS:  # refused anyway, and slow to clean
         return query.split("&")
     # Split before decoding: the value of a tracking key may contain an encoded `&` or `#`.

@@ -25,7 +25,7 @@ from protocols.kernel import (
     upon,
 )
 from protocols.kernel.scenario.link_parser import parse_scenario
-from tests.support.kernel.toys import office, parse, told
+from tests.support.kernel.toys import office, parse, salvage, told
 
 
 class Ball(Message):
@@ -198,6 +198,15 @@ def test_so_long_a_text_and_no_longer():
     assert parse(filler + "&" * (most - len(filler)))
     with pytest.raises(errors.LimitReached, match=str(most + 1)):
         parse(filler + "&" * (most + 1 - len(filler)))
+
+
+@pytest.mark.parametrize("mark", ["#note.all=", "#src=", "%23vs=", "%2523title%253D"])
+@pytest.mark.parametrize("host", ["", "/", "https://parley.example/course/"])
+def test_neither_the_host_nor_the_fragment_counts(host: str, mark: str):
+    longest = "office/?seed=7".ljust(limits.text_max_chars, "&")
+    link = f"{host}{longest}{mark}{'x' * 200_000}"
+    assert parse(link) == parse("office/?seed=7")
+    assert salvage(link) == (parse(link), [])
 
 
 def test_a_scenario_cannot_grow_longer_than_a_text_may_be():

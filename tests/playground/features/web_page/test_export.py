@@ -1,5 +1,6 @@
 """`parley export`: what the web page contains, and what the command says."""
 
+import io
 import re
 import shutil
 import subprocess
@@ -17,6 +18,7 @@ from protocols import pictures
 from protocols.__main__ import main as protocols_main
 from protocols.own_file.template import protocol_text
 from tests.support.installed import environment
+from tests.support.longest_words import LONGEST
 from tests.support.saved_data import data_of, unpacked
 from tests.support.serving import ROOT
 
@@ -280,3 +282,20 @@ def test_a_picture_says_that_it_lacks_the_challenge_and_has_it_in_its_link(name:
     assert "Only a web page can show the challenge" in capsys.readouterr().err
     written = Path(name).read_text("utf-8").replace("&amp;", "&")
     assert "#goal=answered&with=crash.2&locked" in written
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("more", ["run.html", "run.html n=3", "run.svg --storyboard"])
+def test_the_longest_notes_are_exported(more: str, capsys):
+    words = more.split()
+    assert main(["export", f"raft/?n=3&until=20#{LONGEST.fields}", "--output", *words]) == 0
+    file = Path(words[0]).read_text("utf-8")
+    assert file.count(quote(LONGEST.notes["1"])) >= len(LONGEST.notes)
+    assert "eft out" not in capsys.readouterr().err
+
+
+def test_a_link_that_is_too_long_for_a_shell_comes_from_standard_input(monkeypatch, capsys):
+    monkeypatch.setattr(sys, "stdin", io.StringIO(f"{RUN.text}#{LONGEST.fields}\n"))
+    assert main(["run", "-", "--format", "url"]) == 0
+    link = capsys.readouterr().out
+    assert protocols.parse(link) == RUN and LONGEST.fields in link
