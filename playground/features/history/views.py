@@ -45,9 +45,10 @@ def check(request: ASGIRequest) -> HttpResponse:
     text = request.read(_BODY_MAX_BYTES).decode(errors="replace")
     try:
         body = RENDERER.render(Job("history.json", text), request_address(request))
-    except Refused as refused:  # the renderer's own sentences speak of pictures
-        status = 429 if isinstance(refused, TooManyPictures) else 503
-        return _refusal(status, "The server is busy. Try again in a minute.")
+    except TooManyPictures as refused:
+        return _refusal(429, str(refused))
+    except Refused:  # the renderer's other sentences speak only of pictures
+        return _refusal(503, "The server is busy. Try again in a minute.")
     except RenderBug:
         return _refusal(500, "Checking this history failed. The server has logged the error.")
     return HttpResponse(gzip.decompress(body.gzipped), content_type="application/json")

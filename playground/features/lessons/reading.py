@@ -10,7 +10,7 @@ import json
 from typing import Any, cast
 
 from playground.infrastructure.render_pool import render_limits
-from playground.infrastructure.render_pool.job import Interrupted, Job, Unavailable
+from playground.infrastructure.render_pool.job import Interrupted, Job, TooManyPictures, Unavailable
 from playground.infrastructure.render_pool.renderer import RENDERER
 from protocols.teaching.lessons.shapes import LessonFile, SolutionStep
 
@@ -26,11 +26,13 @@ def solve_in_child(task_link: str, address: str) -> list[SolutionStep]:
 
 
 def _answer(job: Job, address: str) -> Any:
-    """The renderer's refusals speak of pictures, so they get other sentences."""
+    """The renderer's refusals that speak only of pictures get other sentences."""
     try:
         return json.loads(gzip.decompress(RENDERER.render(job, address).gzipped))
     except Interrupted as error:
         said = f"The runs of this tour took more than {render_limits.slow_seconds:g} seconds."
         raise Interrupted(said, "Try again, or use shorter runs.") from error
+    except TooManyPictures:
+        raise
     except Unavailable as error:
-        raise type(error)("The server is busy.", "Try again in a minute.") from error
+        raise Unavailable("The server is busy.", "Try again in a minute.") from error

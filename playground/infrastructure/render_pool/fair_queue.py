@@ -28,11 +28,14 @@ class FairQueue:
         with self._lock:
             own = len(self._waiting.get(address, ()))
             has_time = self._seconds_left.bucket(address, now).take(now, 0)
-            if own >= render_limits.jobs_per_address_max or not has_time:
-                raise TooManyPictures(
-                    "Too many new pictures were requested from your address.",
-                    "Try again in a minute.",
-                )
+            if own >= render_limits.jobs_per_address_max:
+                said = f"{own} pictures, histories or tours from your IP address are waiting."
+                raise TooManyPictures(said, "That is the limit. Try again in a moment.")
+            if not has_time:
+                minutes = render_limits.address_window_seconds // 60
+                share = f"{render_limits.address_seconds} seconds in {minutes} minutes"
+                said = f"Your IP address has used up its {share} for pictures, histories and tours."
+                raise TooManyPictures(said, "Try again in a minute.")
             most = render_limits.jobs_max // 2 if own else render_limits.jobs_max
             if sum(map(len, self._waiting.values())) >= most:
                 raise busy()

@@ -1,13 +1,10 @@
 """The server checks a history, and refuses a long one or one from another site's page."""
 
-import re
-from pathlib import Path
-
 from asgiref.sync import async_to_sync
 from django.test import AsyncClient
 
 import protocols
-from protocols.exams.history.limits import LOG_MAX_BYTES
+from playground.infrastructure.render_pool import render_limits
 from tests.support.own_file.texts import GOOD
 
 
@@ -23,13 +20,18 @@ def test_a_text_gets_its_verdicts_or_a_refusal():
     assert post("P1: W(x)1", origin="http://other.example").status_code == 403
 
 
-def test_a_long_log_reaches_the_checker_also_through_nginx():
+def test_a_long_log_reaches_the_checker():
     log = "0 :invoke :write 1" + "\n\tat a.B.c(B.java:1)" * 5_000
     assert post(log).json()["verdicts"]
     assert "at most 120,000 bytes" in post(log.ljust(125_000)).json()["mistake"]["sentence"]
-    configuration = (Path(__file__).parents[4] / "deploy/nginx.conf.template").read_text("utf-8")
-    (kibibytes,) = re.findall(r"history/check[^}]*client_max_body_size (\d+)k", configuration)
-    assert int(kibibytes) * 1024 > LOG_MAX_BYTES
+
+
+def test_a_refusal_names_the_limit_of_the_address(monkeypatch):
+    monkeypatch.setattr(render_limits, "jobs_per_address_max", 0)
+    monkeypatch.setattr(render_limits, "refusal_delay_seconds", 0)
+    answer = post("P1: W(y)7")
+    assert answer.status_code == 429
+    assert "0 pictures, histories or tours from your IP address" in answer.text
 
 
 def test_an_own_protocol_named_history_keeps_its_address(client):

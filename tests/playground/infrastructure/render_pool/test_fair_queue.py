@@ -18,7 +18,7 @@ def flooded(*addresses: str) -> FairQueue:
 
 def test_a_flood_delays_another_address_by_one_job() -> None:
     queue = flooded("flood")
-    with pytest.raises(TooManyPictures):
+    with pytest.raises(TooManyPictures, match="40 pictures"):
         queue.add("flood", JOB, 0)
     queue.add("other", JOB, 0)
     turns = []
@@ -42,7 +42,7 @@ def test_an_address_that_has_used_its_seconds_must_wait() -> None:
     queue = FairQueue()
     queue.add("school", JOB, 0)
     queue.finish_first(render_limits.address_seconds + render_limits.slow_seconds, 0)
-    with pytest.raises(TooManyPictures):
+    with pytest.raises(TooManyPictures, match="90 seconds"):
         queue.add("school", JOB, 1)
     queue.add("other", JOB, 1)
     queue.add("school", JOB, 60)
