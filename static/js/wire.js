@@ -7,6 +7,8 @@
 export const WIRE_VERSION = 1;
 /** No run has more events. */
 export const COUNT_MAX = 280000;
+/** The server refuses a larger command. */
+export const FRAME_MAX_BYTES = 32768;
 /** A run with more ticks may come in parts. */
 export const LONG_TICKS = 1000;
 /** The events whose views one `views` command brings. */

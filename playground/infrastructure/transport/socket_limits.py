@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from typing import Final
 
-frame_max_bytes: Final = 16_384
-"""bytes of one command, checked before parsing. A scenario's text is half of it at most"""
+frame_max_bytes: Final = 32_768
+"""bytes of one command, checked before parsing. The largest has the pictures of a link's notes"""
 received_max_bytes: Final = 65_536
 """bytes of a WebSocket frame from a client, and of a compressed message once it is inflated"""
 id_max_chars: Final = 64

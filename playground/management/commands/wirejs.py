@@ -17,6 +17,7 @@ from playground.features.rooms.model import frames as room_frames
 from playground.features.rooms.model import lesson_shapes as room_lesson_shapes
 from playground.features.rooms.model import own_steps, poll_shapes, presence, state
 from playground.features.rooms.model.game import shapes as game_shapes
+from playground.infrastructure.transport import socket_limits
 from playground.infrastructure.transport.close_codes import CloseCode
 from playground.management.generated_file import GeneratesFile
 from playground.runs.wire import frames, protocol_shapes, run_shapes, view_shapes
@@ -55,6 +56,10 @@ class Command(GeneratesFile):
                 "The version of the wire that this file describes.",
             ),
             "COUNT_MAX": (frames.COUNT_MAX, "No run has more events."),
+            "FRAME_MAX_BYTES": (
+                socket_limits.frame_max_bytes,
+                "The server refuses a larger command.",
+            ),
             "LONG_TICKS": (LONG_TICKS, "A run with more ticks may come in parts."),
             "WINDOW_EVENTS": (WINDOW_EVENTS, "The events whose views one `views` command brings."),
             "KINDS": (KINDS, "Every kind of event."),

@@ -1,13 +1,20 @@
 // Asks Python for the steps of the notes, without their texts, and keeps the answer in the store's `noteSteps`.
+import { localSource } from "../connection/local-source.js";
 import { declaredBy, tickOfKey } from "../text/link-notes.js";
-import { COUNT_MAX } from "../wire.js";
+import { COUNT_MAX, FRAME_MAX_BYTES } from "../wire.js";
+
+/** The rest of a frame is for the command's id and number. */
+const PICTURES_MAX_BYTES = FRAME_MAX_BYTES - 200;
+const TOO_LARGE =
+  `The steps show the ordinary diagram: their lists of messages and cells take more than ${Math.floor(PICTURES_MAX_BYTES / 1000)} kB together. ` +
+  "Name fewer messages or cells.";
 
 /** The notes as the command `steps` has them. @param {import("../text/link-notes.js").Notes["notes"]} notes */
 export const askedNotes = (notes) => [...notes].map(([key, note]) => ({ key, ...declaredBy(note) }));
 
-/** @param {{store: import("../store.js").Store,
+/** @param {{store: import("../store.js").Store, toast?: (notice: string) => void,
  *   socket: ReturnType<typeof import("../connection/stage-socket.js").createStageSocket>}} parts */
-export function createNotePictures({ store, socket }) {
+export function createNotePictures({ store, socket, toast }) {
   /** @type {(() => void)[]} */
   let waiting = [];
   let number = 0;
@@ -22,6 +29,11 @@ export function createNotePictures({ store, socket }) {
     const subject = JSON.stringify([scenario, until, askedNotes(notes)]);
     if (notes.size === 0 || subject === answered) return settle();
     if (`${trace.revision} ${subject}` === asked) return;
+    if (!localSource() && new Blob([JSON.stringify(askedNotes(notes))]).size > PICTURES_MAX_BYTES) {
+      answered = subject; // so that the page says it once
+      toast?.(TOO_LARGE);
+      return settle();
+    }
     asked = `${trace.revision} ${subject}`;
     number += 1;
     socket.retry();

@@ -20,6 +20,7 @@ from protocols import KINDS, catalogue, describe, errors, header, parse, report_
 from protocols.kernel import as_far_as_fits
 from protocols.kernel.scenario.link_notes import Declared
 from tests.conftest import GOLDEN
+from tests.support.longest_words import LONGEST
 from tests.support.reference_client import Conversation, TraceClient, whole, wire_events
 from tests.support.variants import sampled
 
@@ -92,6 +93,12 @@ def test_commands_are_read(frame: str) -> None:
 )
 def test_anything_else_is_refused_in_words(frame: Any) -> None:
     assert refused(frame).code == "Malformed"
+
+
+def test_the_pictures_of_the_longest_notes_fit_into_a_command() -> None:
+    notes = [{"key": key, **declared._asdict()} for key, declared in LONGEST.declared.items()]
+    command = {"id": "c1", "steps": {"asked": 1, "notes": notes}}
+    assert read_command(json.dumps(command, separators=(",", ":"))).steps
 
 
 def test_size_is_looked_at_before_anything_else() -> None:
