@@ -6,7 +6,10 @@ export const OFFLINE = "The server did not answer. Check your connection.";
 const ANSWER_MS = 90_000;
 
 /** @param {number} status */
-export const errorSentence = (status) => `The server answered with error ${status}. It may work again in a moment.`;
+export const errorSentence = (status) =>
+  status === 413 || status === 414
+    ? `This is too long for this server (error ${status}). Make it shorter.`
+    : `The server answered with error ${status}. It may work again in a moment.`;
 
 /** The response, whatever its status, once all of it has come. A `signal` can end the wait earlier.
  * @param {string} path @param {RequestInit} [options] */

@@ -4,15 +4,19 @@ import { lacks } from "../ui/site.js";
 
 /** @typedef {import("../wire.js").LessonError} LessonError */
 
-/** A proxy refuses a large file before the server can answer with these sentences. */
+const FILE_MAX_CHARS = 32_000;
+const TAKES_A_TOUR = /\/(?:read|lesson)$/;
+/** A very large file is refused before the server can read it and answer with these sentences. */
 const TOO_LONG = "The file has more than 32,000 characters. Split the tour.";
 const LONG_PICTURE = "This pasted picture makes the file too long. Delete it, or link to it.";
 const NEEDS_SERVER = "Only Parley’s server can read a tour. Start it with “parley serve”.";
 
 /** @param {string | Blob} file @returns {Promise<LessonError>} */
 async function tooLong(file) {
-  const [before, picture] = (await new Blob([file]).text()).split("data:image/", 2);
-  return picture ? { line: before.split("\n").length, sentence: LONG_PICTURE } : { line: 0, sentence: TOO_LONG };
+  const text = await new Blob([file]).text();
+  const [before, picture] = text.split("data:image/", 2);
+  if (picture) return { line: before.split("\n").length, sentence: LONG_PICTURE };
+  return { line: 0, sentence: text.length > FILE_MAX_CHARS ? TOO_LONG : errorSentence(413) };
 }
 
 /** The mistakes behind any error of this module; line 0 where no line is at fault.
@@ -28,7 +32,7 @@ export async function post(path, body, headers = {}) {
   const response = await send(path, { method: "POST", body, headers });
   if (response.ok) return response.json();
   const { errors } = await response.json().catch(() => ({}));
-  const fallback = response.status === 413 ? await tooLong(body)
+  const fallback = response.status === 413 && TAKES_A_TOUR.test(path) ? await tooLong(body)
     : { line: 0, sentence: errorSentence(response.status) };
   /** @type {LessonError[]} */
   const problems = errors ?? [fallback];
