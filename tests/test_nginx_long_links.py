@@ -1,13 +1,15 @@
-"""Links of every allowed length open through nginx, in front of a real worker."""
+"""Links and bodies of every allowed length pass through nginx, in front of a real worker."""
 
 import json
 from collections.abc import Iterator
+from urllib.error import HTTPError
 from urllib.parse import quote
 from urllib.request import Request, urlopen
 
 import pytest
 
-from protocols import limits, parse
+from playground.infrastructure.transport.http_connection import BODY_MAX_BYTES
+from protocols import limits, link_text, parse
 from tests.support.local_servers import nginx
 from tests.support.serving import Site
 
@@ -29,9 +31,9 @@ def query_of(length: int, seed: int = 1) -> str:
     return f"n=3&until=5&seed={seed}{''.join(delays)}"[: length + 1].rpartition("&")[0]
 
 
-def final_address(url: str) -> str:
+def final_address(url: str, accept: str = "*/*") -> str:
     """Follows redirects. Raises HTTPError unless they end with a success."""
-    with urlopen(url, timeout=30) as answer:
+    with urlopen(Request(url, headers={"Accept": accept}), timeout=30) as answer:
         answer.read()
         return answer.url
 
@@ -49,10 +51,13 @@ def test_stage_embed_picture_and_redirects_open(front: str, length: int):
 @pytest.mark.parametrize("length", [*LENGTHS, *SOAK])
 def test_a_short_link_with_a_comparison_opens(front: str, length: int):
     run = f"raft/?{query_of(length)}"
-    link = f"/{run}#vs={query_of(length * 9 // 10, seed=2).replace('&', '%26')}"
+    link = f"/{run}#vs={query_of(length, seed=2).replace('&', '%26')}"
+    link = link_text.escape_markup(link)
     with urlopen(Request(f"{front}s/", link.encode(), {"Origin": front.rstrip("/")})) as answer:
         path = json.load(answer)["path"]
     assert final_address(front + path[1:]).startswith(f"{front}{parse(run).text}#vs=")
+    in_a_browser = final_address(front + path[1:], "text/html")
+    assert in_a_browser.startswith(f"{front}{parse(run).text}%23vs=")
 
 
 def test_a_link_with_escapes_of_16_kb_is_redirected(front: str):
@@ -61,3 +66,26 @@ def test_a_link_with_escapes_of_16_kb_is_redirected(front: str):
     query = plain.replace("delay:s1~s2.AppendEntries", escaped, 158)
     assert len(query) > 16_000
     assert final_address(f"{front}raft?{query}") == f"{front}raft/?{query}"
+
+
+def test_the_longest_run_opens_with_every_character_escaped(front: str):
+    query = "".join(f"%{byte:02X}" for byte in query_of(QUERY_MAX_CHARS).encode())
+    for path in ("raft/", "embed/raft/", "raft/run.svg"):
+        assert final_address(f"{front}{path}?{query}")
+
+
+def posted(url: str, size: int) -> tuple[int, bytes]:
+    origin = "/".join(url.split("/")[:3])
+    try:
+        answer = urlopen(Request(url, b"x" * size, {"Origin": origin}), timeout=30)
+    except HTTPError as refusal:
+        answer = refusal
+    with answer:
+        return answer.status, answer.read()
+
+
+def test_nginx_leaves_the_answer_to_the_largest_body_to_the_worker(front: str, site: Site):
+    paths = ["s/", "learn/read", "learn/solve", "history/check", "raft/storyboard.svg"]
+    paths += ["room/ABCD/lesson", "room/ABCD/steps", "room/results/list", "poll/send?c=a"]
+    for path in paths:
+        assert posted(front + path, BODY_MAX_BYTES) == posted(site.url + path, BODY_MAX_BYTES), path

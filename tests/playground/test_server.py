@@ -64,11 +64,11 @@ def test_after_kill_9_a_page_goes_on_where_it_was(own_site: Site) -> None:
         assert page.folder.digest == run.digest()
 
 
-@pytest.mark.parametrize("length", [16_350, 17_000, 2_000_000])
+@pytest.mark.parametrize("length", [32_730, 33_000, 2_000_000])
 def test_an_address_that_is_too_long_gets_a_sentence(site: Site, length: int) -> None:
     with closing(http.client.HTTPConnection("127.0.0.1", site.port, timeout=30)) as web:
         for _ in range(2):  # each request of a connection has the whole limit
-            web.request("GET", f"/healthz?{'x' * 15_000}")
+            web.request("GET", f"/healthz?{'x' * 31_000}")
             assert (answer := web.getresponse()).read() and answer.status == 200
         web.request("GET", f"/raft/?{'x' * length}")
         answer = web.getresponse()

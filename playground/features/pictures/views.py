@@ -52,8 +52,8 @@ PROXY_SECONDS: Final = 1
 REVALIDATE: Final = {"X-Accel-Expires": str(PROXY_SECONDS), "Cache-Control": "no-cache"}
 """An update can correct a run. In this order: nginx 1.22 stores nothing after `no-cache`."""
 RETRY_SECONDS: Final = 60
-WORDS_MAX_BYTES: Final = 65_536
-"""enough for the longest title and notes, and as much as nginx passes on"""
+WORDS_MAX_BYTES: Final = 300_000
+"""enough for the longest title, notes and labels; escaped, a letter takes up to 12 bytes"""
 
 
 class NotFound(Refused):

@@ -20,8 +20,8 @@ from playground.infrastructure.security.address_limits import AddressLimits, req
 from playground.infrastructure.security.origin import allowed
 from protocols import Refused
 
-BODY_MAX_BYTES: Final = 16_384
-"""as much as nginx passes on"""
+BODY_MAX_BYTES: Final = 32_000
+"""enough for the escaped queries of two runs"""
 REQUESTS_PER_HOUR: Final = 120
 """from one address to one worker; a whole class may share an address"""
 HOUR_S: Final = 3_600

@@ -12,9 +12,11 @@ from twisted.web.http import HTTPChannel
 
 from protocols import limits
 
-BODY_MAX_BYTES: Final = 131_072
-"""bytes of a request's body. The largest that a page sends is a tour's file.
-deploy/nginx.conf.template has the same limit for that, and lower ones for other addresses."""
+# deploy/nginx.conf.template has the same two limits, so that a view can refuse in its own words.
+HEAD_MAX_BYTES: Final = 32_768
+"""bytes of a request's address and headers. A short link may redirect to two runs' queries."""
+BODY_MAX_BYTES: Final = 327_680
+"""bytes of a request's body. The largest that a page sends has a link's notes."""
 BODY_TOO_LARGE: Final = (
     f"This request is too large for Parley. Its body may have {BODY_MAX_BYTES:,} bytes.\n"
 )
@@ -38,6 +40,8 @@ def last_answer(status: str, text: str) -> bytes:
 class HttpConnection(HTTPChannel):
     """Twisted's HTTP/1.1 connection, with limits for the body and for address and headers."""
 
+    MAX_LENGTH = HEAD_MAX_BYTES
+    totalHeadersSize = HEAD_MAX_BYTES  # noqa: N815
     transport: Any
     first_line_bytes = 0
     head_bytes = 0

@@ -46,7 +46,8 @@ class RoomOwnSteps(Struct, frozen=True):
 def read_own_steps(body: bytes) -> OwnSteps:
     """Checks an upload. Raises errors.Refused."""
     if len(body) > room_limits.own_steps_max_bytes:
-        raise errors.LimitReached("These steps are too long for a class.", "Delete some of them.")
+        most = f"With their pictures, they may take {room_limits.own_steps_max_bytes // 1000} kB."
+        raise errors.LimitReached(f"These steps are too long for a class. {most}", "Delete some.")
     try:
         own = msgspec.json.decode(body, type=OwnSteps)
     except (msgspec.MsgspecError, UnicodeDecodeError, RecursionError) as why:

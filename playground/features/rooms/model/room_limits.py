@@ -128,7 +128,7 @@ lesson_max_bytes: Final = 300_000
 """bytes of a lesson as JSON, in which each link is written out"""
 step_lists_max: Final = 30
 """different lists of own steps shown in one room"""
-own_steps_max_bytes: Final = 128_000
+own_steps_max_bytes: Final = 300_000
 """bytes of such a list as JSON, with the notes that made it"""
 solution_max_chars: Final = 3_500
 """characters of a student's solution: it must fit into a change, to be shown to the class"""

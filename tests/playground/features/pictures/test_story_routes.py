@@ -1,5 +1,7 @@
 """The texts of link previews, and how a sender's title and notes reach an exported picture."""
 
+from urllib.parse import quote
+
 import pytest
 from asgiref.sync import async_to_sync
 from django.http import HttpResponse
@@ -8,6 +10,7 @@ from django.test import AsyncClient, Client
 from playground.features.pictures.views import WORDS_MAX_BYTES
 from tests.pictures.test_story import FOLD, PARTITION
 from tests.playground.features.pages.test_link_preview import CRAWLER, tags
+from tests.support.longest_words import LONGEST
 
 pytestmark = pytest.mark.slow
 
@@ -62,6 +65,15 @@ def test_another_site_and_too_many_words_get_a_sentence() -> None:
     long = post("run.svg", "a" * (WORDS_MAX_BYTES + 1))
     assert long.status_code == 400 and "Shorten some notes" in long.text
     assert post("preview.png", WORDS).status_code == 405
+
+
+@pytest.mark.soak
+@pytest.mark.usefixtures("web")
+@pytest.mark.parametrize("file", ["storyboard.svg", "run.svg", "slide.png"])
+def test_the_longest_notes_get_their_picture(file: str) -> None:
+    answer = post(file, LONGEST.fields)
+    assert answer.status_code == 200, answer.text
+    assert file.endswith("png") or answer.text.count(quote(LONGEST.notes["1"])) >= 20
 
 
 def test_show_all_folds_nothing(web: Client) -> None:

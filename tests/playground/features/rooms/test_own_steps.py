@@ -7,6 +7,7 @@ import pytest
 
 from playground.features.rooms.model import room_limits
 from protocols.frontends.stage import step_json
+from tests.support.longest_words import LONGEST, PICTURE
 from tests.support.rooms.captioned_run import FIGURE_8, STEPS
 from tests.support.rooms.listener import Listener
 from tests.support.rooms.room_client import Person, new_room, people, projector_secret, upload
@@ -34,7 +35,7 @@ def at_step(number: int) -> dict[str, int]:
 
 
 async def send(person: Person, body: dict[str, Any] | bytes) -> dict[str, Any]:
-    data = body if isinstance(body, bytes) else json.dumps(body).encode()
+    data = body if isinstance(body, bytes) else json.dumps(body, ensure_ascii=False).encode()
     return await upload(person, data, kind="steps")
 
 
@@ -98,6 +99,21 @@ async def test_nothing_comes_while_the_class_does_something_else(
         async with people(late):
             await late.until(lambda: '"keep"' in late.heard)
             assert await secrets(late, host) == []
+
+
+@pytest.mark.soak
+async def test_the_longest_notes_are_shown(two_workers: list[Site]):
+    urls = [site.url for site in two_workers]
+    room = await new_room(urls[0], LIVE)
+    host = Person(urls, room["code"], secret=room["host"])
+    colleague = Listener(urls[::-1], room["code"], secret=room["cohost"])
+    step = own_step(1) | {"total": 20, "declared": PICTURE._asdict(), "cells": PICTURE.cells}
+    texts = enumerate(LONGEST.notes.values(), 1)
+    steps = [step | {"number": number, "text": text} for number, text in texts]
+    body = {"scenario": LIVE, "title": LONGEST.title, "steps": steps, "words": LONGEST.fields}
+    async with people(host, colleague):
+        await host.do(own_steps=(await send(host, body))["key"])
+        assert LONGEST.fields in await colleague.all_after(host)
 
 
 async def test_bad_steps_and_those_of_students_are_refused(two_workers: list[Site]):

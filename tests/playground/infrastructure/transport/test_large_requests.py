@@ -9,13 +9,10 @@ from pathlib import Path
 
 import pytest
 
-from playground.features.pictures.views import WORDS_MAX_BYTES
-from playground.infrastructure.transport.socket_limits import polling_body_max_bytes
-from protocols.teaching.lessons.limits import FILE_MAX_BYTES
-from tests.support.serving import ROOT, Site
+from tests.support.serving import Site
 
 pytestmark = pytest.mark.slow
-LIMIT_BYTES = 131_072
+LIMIT_BYTES = 327_680
 MEGABYTE = 1_000_000
 both_ways = pytest.mark.parametrize("in_chunks", [False, True], ids=["length", "chunks"])
 
@@ -53,10 +50,3 @@ def test_a_client_that_asks_first_is_refused_before_it_sends(site: Site):
     with socket.create_connection(("127.0.0.1", site.port), timeout=30) as connection:
         connection.sendall(head.encode())
         assert connection.recv(1024).startswith(b"HTTP/1.1 413 ")
-
-
-def test_the_limit_is_the_largest_of_nginx_and_above_what_pages_send():
-    configuration = (ROOT / "deploy/nginx.conf.template").read_text("utf-8")
-    kibibytes = re.findall(r"client_max_body_size (\d+)k;", configuration)
-    assert max(map(int, kibibytes)) * 1024 == LIMIT_BYTES
-    assert max(FILE_MAX_BYTES, WORDS_MAX_BYTES, polling_body_max_bytes) < LIMIT_BYTES
