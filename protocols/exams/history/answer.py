@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from protocols.exams.history.checks import Model, Verdict, check
 from protocols.exams.history.initial_values import assumed_keys, initial_line
-from protocols.exams.history.notation import Mistake, lines_beside_operations, read_history
+from protocols.exams.history.notation import Mistake, read_history, text_beside_operations
 from protocols.exams.history.operations import History
 from protocols.exams.history.reasons import Reason, explain
 
@@ -36,11 +36,15 @@ def answer(text: str) -> dict[str, Any]:
     # All keys, because another contradiction may rely on another key's value.
     to_state = history.unstated if any(assumed.values()) else ()
     conditions = _conditions(history, verdicts, assumed)
+    other_lines, remarks = text_beside_operations(text, history)
     return {
         "history": {
             "clients": history.clients,
-            "operations": [asdict(one) for one in history.operations],
-            "otherLines": lines_beside_operations(text, history),
+            "operations": [
+                asdict(one) | ({"remark": remark} if remark else {})
+                for one, remark in zip(history.operations, remarks, strict=True)
+            ],
+            "otherLines": other_lines,
         },
         "initial": history.initial,
         "assumedLine": initial_line(history, to_state),

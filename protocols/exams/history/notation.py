@@ -7,7 +7,7 @@ import unicodedata
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
-from itertools import pairwise
+from itertools import chain, pairwise
 from typing import Final, NamedTuple
 
 from protocols.exams.history import decorations, jepsen, jepsen_log, layout
@@ -79,12 +79,16 @@ class _Written(NamedTuple):
 
 
 class _Item(NamedTuple):
-    """A client's name or an operation, with its columns and the client in `W(x)1 [P2]`."""
+    """A client's name or an operation, with its columns and the client in `W(x)1 [P2]`.
+
+    `remark` is the rest of the line, if that is a remark such as `← stale`.
+    """
 
     what: str | Operation
     start: int
     end: int
     client_behind: str = ""
+    remark: str = ""
 
 
 def read_history(text: str) -> History:
@@ -120,13 +124,22 @@ def read_history(text: str) -> History:
     respelled = tuple(meant[one] for one in operations)
     as_written = tuple(operations) if respelled != tuple(operations) else ()
     unstated = reader.unstated(keys)
-    return History(clients, respelled, initial, column_times, tuple(doubts), unstated, as_written)
+    indexes = {id(one): index for index, one in enumerate(chain(*programs))}
+    last_on_line = {one.place.line: indexes[id(one)] for one in written}
+    return History(
+        clients, respelled, initial, column_times, tuple(doubts), unstated, as_written, last_on_line
+    )
 
 
-def lines_beside_operations(text: str, history: History) -> list[str]:
-    """The comments and initial values, which stay when the page rewrites the operations."""
+def text_beside_operations(text: str, history: History) -> tuple[list[str], list[str]]:
+    """What stays when the page rewrites the operations: the first lines, and a remark for each.
+
+    The first lines have the initial values, and the comments above all operations. An operation's
+    remark has the comment on its line, and after line breaks those on the lines below it.
+    """
     lines = _lines_to_read(text)
     is_jepsen, reader, kept = _is_jepsen(lines), _Reader(), []
+    remarks, latest = [""] * len(history.operations), None
     for number, line in lines.items():
         plain, comment = _plain(line), _COMMENT.search(line)
         if _initial_line(plain) and is_jepsen:
@@ -134,14 +147,27 @@ def lines_beside_operations(text: str, history: History) -> list[str]:
             kept += [comment[0]] if comment else []
         elif _initial_line(plain):
             kept.append(line)
-        elif comment and not (is_jepsen and plain):  # #{…} is a set
-            kept.append(comment[0])
+        elif number in history.last_on_line:
+            latest = history.last_on_line[number]
+            *_, last = (one for one in _items(plain) if isinstance(one.what, Operation))
+            remarks[latest] = _as_comment(last.remark, comment)
+        elif not (is_jepsen and plain):  # #{…} is a set
+            said = _as_comment(plain if decorations.is_heading(plain) else "", comment)
+            if said and latest is None:
+                kept.append(said)
+            elif said and latest is not None:
+                remarks[latest] += f"\n{said}"
     if is_jepsen:  # its 0 is never nil, and its reads do not tell how a key starts
         kept.append(f"initial exactly {reader.initial.pop(_EVERY_KEY, NIL)}")
         kept += [f"initial {key}={value}" for key, value in reader.initial.items()]
     elif guessed := initial_line(history, keys_to_keep(history)):
         kept.append(guessed)
-    return kept
+    return kept, remarks
+
+
+def _as_comment(words: str, comment: re.Match[str] | None) -> str:
+    """Words that the reader skips only in certain places, and the comment after them."""
+    return " ".join(filter(None, [words and f"# {words.strip()}", comment and comment[0]]))
 
 
 def _lines_within_limits(text: str) -> dict[int, str]:
@@ -306,7 +332,7 @@ class _Reader:
         client = unnamed = ""
         origin = 0  # several clients on one line count as lines of their own
         ends: dict[str, int] = {}  # of each client's latest item
-        for item, start, end, behind in items:
+        for item, start, end, behind, _ in items:
             if isinstance(item, str):
                 origin = start - items[0].start
                 client = self._named = self._client(item)
@@ -370,8 +396,9 @@ def _items(line: str) -> Iterator[_Item]:
     at, early_times, is_first = 0, None, True
     while (at := _next_item(line, at)) < len(line):
         if bar := _BAR.match(line, at):
-            yield _Item(_in_bar(bar), at, bar.end())
-            at = _after_remark(line, bar.end())
+            one, remark = _in_bar(bar), _remark_at(line, bar.end())
+            yield _Item(one, at, bar.end(), remark=remark)
+            at = bar.end() + len(remark)
         elif (
             not early_times
             and not _CLIENT.match(line, at)
@@ -385,15 +412,16 @@ def _items(line: str) -> Iterator[_Item]:
             one, end = _whole_operation(line, at, early_times)
             behind = _CLIENT_BEHIND.match(line, end)
             end = behind.end() if behind else end
-            yield _Item(one, at, end, behind["name"] if behind else "")
-            at, early_times = _after_remark(line, end), None
+            remark = _remark_at(line, end)
+            yield _Item(one, at, end, behind["name"] if behind else "", remark)
+            at, early_times = end + len(remark), None
         is_first = False
     if early_times:
         raise Unreadable("Times belong to one operation on the same line, as in W(x)1 [3,10].")
 
 
-def _after_remark(line: str, at: int) -> int:
-    return len(line) if decorations.is_remark(line[at:]) else at
+def _remark_at(line: str, at: int) -> str:
+    return line[at:] if decorations.is_remark(line[at:]) else ""
 
 
 def _next_item(line: str, at: int) -> int:

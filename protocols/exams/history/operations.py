@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Final, Literal, NamedTuple
 
 Kind = Literal["read", "write", "cas"]
@@ -86,6 +86,7 @@ class History:
     If the text places the operations in columns, `column_times` has a start and an end for each.
     `unstated` has the keys whose initial values the text does not give.
     `as_written` has the operations before a 0 was taken for nil or the reverse, if one was.
+    `last_on_line` has, by the number of a line of the text, the index of its last operation.
     """
 
     clients: tuple[str, ...]
@@ -95,6 +96,7 @@ class History:
     doubts: tuple[Doubt, ...] = ()
     unstated: tuple[str, ...] = ()
     as_written: tuple[Operation, ...] = ()
+    last_on_line: Mapping[int, int] = field(default_factory=dict, compare=False)
 
     @property
     def has_times(self) -> bool:

@@ -49,9 +49,11 @@ export function replaced(history, index, operation) {
   return arranged(changed, index, operation, spansOf(changed)[index]);
 }
 
-/** @param {History} history @param {number} index @returns {Edit} */
+/** The operation's remark stays in the text, at the top. @param {History} history @param {number} index @returns {Edit} */
 export function removed(history, index) {
-  return { history: { ...history, operations: history.operations.filter((_, at) => at !== index) }, selected: null };
+  const operations = history.operations.filter((_, at) => at !== index);
+  const remarks = (history.operations[index].remark ?? "").split("\n").filter(Boolean);
+  return { history: { ...history, operations, otherLines: [...history.otherLines, ...remarks] }, selected: null };
 }
 
 /** Each operation gets the times of its columns in the text, or else those at which it is drawn.

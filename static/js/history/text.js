@@ -25,7 +25,12 @@ export function textOf({ clients, operations, otherLines }) {
   const failedIsValue = [...otherLines, ...operations.map((one) => one.value)].some((one) => one.includes("failed"));
   const lines = clients.map((client) => {
     const own = operations.filter((one) => one.client === client);
-    return `${client}: ${own.map((one) => withTimes(one, failedIsValue)).join("  ")}`.trimEnd();
+    const parts = own.map((one, at) => {
+      // A comment ends its line, so the client goes on in the next one.
+      const before = at === 0 ? " " : own[at - 1].remark ? `\n${client}: ` : "  ";
+      return before + withTimes(one, failedIsValue) + (one.remark ?? "").replace(/^(?=.)/, "  ");
+    });
+    return `${client}:${parts.join("")}`;
   });
   return [...otherLines, ...lines].join("\n");
 }

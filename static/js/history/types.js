@@ -3,9 +3,11 @@
 /**
  * @typedef {"read" | "write" | "cas"} Kind
  * @typedef {{client: string, kind: Kind, key: string, value: string, expected: string, failed: boolean,
- *   aborted: boolean, pending: boolean, start: number | null, end: number | null, brackets: string}} Operation
+ *   aborted: boolean, pending: boolean, start: number | null, end: number | null, brackets: string,
+ *   remark?: string}} Operation
  *   `failed` is a compare-and-set that found another value, and `aborted` an operation without effect or result;
- *   `brackets` says which of the two times belong to the interval: "[]", "[)" or "(]"
+ *   `brackets` says which of the two times belong to the interval: "[]", "[)" or "(]";
+ *   `remark` has the comment after it, and after line breaks those on the lines below
  * @typedef {{clients: string[], operations: Operation[], otherLines: string[]}} History
  * @typedef {{model: string, outcome: "yes" | "no" | "undecided" | "no times", title: string, sentence: string,
  *   steps: string[], edges: [number, number][], conflict: number[], notes: string[], condition: string,

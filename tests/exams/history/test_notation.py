@@ -3,7 +3,7 @@
 import pytest
 
 from protocols.exams.history import limits
-from protocols.exams.history.notation import Mistake, lines_beside_operations, read_history
+from protocols.exams.history.notation import Mistake, read_history, text_beside_operations
 
 
 def summary(text):
@@ -146,7 +146,8 @@ def test_zero_and_nil_are_the_same_unless_one_is_written():
 
 def test_comments_and_initial_values_can_be_kept():
     text = "# Exam\ninitial x=1\nA: R(x)1 // fine\nB:"
-    assert lines_beside_operations(text, read_history(text)) == ["# Exam", "initial x=1", "// fine"]
+    kept = text_beside_operations(text, read_history(text))
+    assert kept == (["# Exam", "initial x=1"], ["// fine"])
     assert read_history(text).clients == ("A", "B")
 
 

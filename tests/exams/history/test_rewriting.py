@@ -1,5 +1,6 @@
 """A history keeps its verdicts when the page rewrites it."""
 
+import re
 from collections import Counter
 from dataclasses import replace
 from itertools import product
@@ -122,6 +123,22 @@ def test_rewriting_any_history_keeps_all_its_verdicts(notation, initial, rewrite
 )
 def test_examples_keep_their_verdicts(text, expected, rewrite):
     assert outcomes(check_rewriting(text, rewrite)) == [expected] * 3
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("# Exam\nA: W(x)1\nB: R(x)1  R(x)1  # again", None),
+        ("A: W(x)1\n# the reader\nB: R(x)1  // fine\n# the end", None),
+        ("A: W(x)1  # first\nA: W(x)2\nB: R(x)2", None),
+        ("B: R(x)1 [4,5] # late\nB: R(x)1 [0,1]", "B: R(x)1 [0,1]  R(x)1 [4,5]  # late"),
+        ("A: W(x)1\nB: R(x)1 ← stale # why", "A: W(x)1\nB: R(x)1  # ← stale # why"),
+        ("Example 2:\nA: W(x)1", "# Example 2:\nA: W(x)1"),
+    ],
+)
+def test_a_remark_stays_with_its_operation(text, expected, rewrite):
+    rewritten = rewrite(check_rewriting(text, rewrite))["unchanged"]
+    assert re.sub("initial.*\n", "", rewritten) == (expected or text)
 
 
 @pytest.mark.parametrize(

@@ -14,6 +14,7 @@ import {
   withLines,
   withTimes,
 } from "../../../static/js/history/edits.js";
+import { textOf } from "../../../static/js/history/text.js";
 import { createUndo } from "../../../static/js/history/undo.js";
 
 const EMPTY = { clients: [], operations: [], otherLines: [] };
@@ -72,4 +73,11 @@ test("undo takes back a group of changes at once, and a new change ends redo", (
   assert.deepEqual([undo.move(-1), undo.move(-1), undo.move(1), undo.move(-1)], ["", null, "ab", ""]);
   undo.record("c");
   assert.deepEqual([undo.canMove(-1), undo.canMove(1)], [true, false]);
+});
+
+test("a remark moves with its operation, and outlives it", () => {
+  const plain = twoWrites();
+  const { history } = replaced(plain, 0, { ...plain.operations[0], client: "P3", remark: "# late\n# why?" });
+  assert.equal(textOf(history), "P1:\nP2: W(x)1 [1,3]\nP3: W(x)2 [2,6]  # late\n# why?");
+  assert.deepEqual(removed(history, 1).history.otherLines, ["# late", "# why?"]);
 });
