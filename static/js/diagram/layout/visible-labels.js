@@ -17,10 +17,12 @@ import {
   avoiding,
   boxOf,
   cheapest,
+  isFree,
   labelAt,
   middleOf,
   occupy,
   PAD,
+  placeAcrossArrows,
   placeLabel,
   sendersSide,
   SMALLER,
@@ -109,14 +111,20 @@ export function visibleLabels(marks, arrows, viewport, hiddenFrom, pointedAt, ta
     const part = piecesOf(arrow.way)
       .map((piece) => clip(piece, sight))
       .find(Boolean);
-    if (part)
-      shown.set(arrow, {
-        arrow,
-        label: { ...arrow.label, ...middleOf(part), margin: undefined, tight: true },
-        seq: arrow.seq,
-      });
+    if (part) shown.set(arrow, { arrow, label: pointedLabel(marks, arrow.label, part, taken), seq: arrow.seq });
   }
   return [...inMargin, ...shown.values()];
+}
+
+/** The label of an arrow that the user points at. In a close-up it avoids the other texts if it can, because the
+ * author of a step points at arrows all the time.
+ * @param {Marks} marks @param {Label} label @param {Way} part @param {import("./boxes.js").Box[]} taken @returns {Label} */
+function pointedLabel({ ground }, label, part, taken) {
+  const usual = { ...label, ...middleOf(part), margin: undefined, tight: true };
+  const others = avoiding(ground, taken);
+  if (!ground.isCloseUp || isFree(others, boxOf(usual))) return usual;
+  const { x, y, angle, tight } = placeAcrossArrows(part, label.text, label.w - PAD, others);
+  return tight ? usual : { ...usual, x, y, angle };
 }
 
 /** @param {Marks} marks @param {Label} label @returns {Label} */

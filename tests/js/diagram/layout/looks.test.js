@@ -3,7 +3,8 @@ import { test } from "node:test";
 
 import { positionAt } from "../../../../static/js/diagram/draw/playhead-animation.js";
 import { distance } from "../../../../static/js/diagram/layout/arrows.js";
-import { box, crosses } from "../../../../static/js/diagram/layout/boxes.js";
+import { box, crosses, meet } from "../../../../static/js/diagram/layout/boxes.js";
+import { boxOf } from "../../../../static/js/diagram/layout/label-placement.js";
 import { platesFor } from "../../../../static/js/diagram/layout/plates.js";
 import { layout } from "../../../../static/js/diagram/layout/layout.js";
 import { bandsIn, laneEnd } from "../../../../static/js/diagram/layout/rounds-and-faults.js";
@@ -231,5 +232,17 @@ test("the label of a violation avoids a late message", () => {
     const { marks, story, arrows } = lay([sent(name, 0), ...MARKED.slice(1), delivered(name, 9)]);
     const { words } = bandsIn(marks, story, 0, SIGHT.to).find(({ kind }) => kind === "violation");
     assert.ok(!crosses(arrows[0].way, words), name);
+  }
+});
+
+test("in a close-up, the label of the arrow under the pointer covers no other label", () => {
+  const names = ["1~2", "1~3", "2~1", "2~3", "3~1", "3~2"].map((way) => `${way}.Ask`);
+  const vote = (name) => look({ label: name.startsWith("1") ? "Prepare a" : "Commit a" });
+  const events = [...names.map((name) => sent(name, 0, vote(name))), ...names.map((name) => delivered(name, 2))];
+  const { marks, labels } = lay(events, 600);
+  marks.ground.isCloseUp = true;
+  for (const name of names) {
+    const boxes = labels({ pointedAt: [name] }).map(boxOf);
+    assert.ok(!boxes.some((one, at) => boxes.slice(at + 1).some((other) => meet(one, other))), name);
   }
 });
