@@ -2,6 +2,7 @@
 import { countWhile } from "../run/binary-search.js";
 import { isBackground } from "../run/quiet-messages.js";
 import { freeKey, tickOfKey } from "../text/link-notes.js";
+import { CELL_PREFIX } from "./steps.js";
 
 /** @typedef {import("../store.js").State} State */
 /** @typedef {import("../text/link-notes.js").Note} Note */
@@ -17,7 +18,6 @@ const FIRST_TICKS = 4;
 const NEXT_BUSY_TICKS = 2;
 /** The pattern for the messages that a step draws if its author names none. */
 const USUAL = "*";
-const CELL_PREFIX = "cell ";
 
 /** Patterns have no other way to escape a sign. @param {string} name */
 const literal = (name) => name.replace(/[*?[]/g, "[$&]");

@@ -1,6 +1,6 @@
 // Lets an author add, change and delete steps on the stage. Each change goes into the link at once, and Undo takes it back.
 import { captionsOf } from "../run/captions.js";
-import { CELLS_MAX, DECLARED_MAX_CHARS, freeKey, NOTES_MAX } from "../text/link-notes.js";
+import { CELLS_MAX, DECLARED_MAX_CHARS, declaredBy, freeKey, NOTES_MAX } from "../text/link-notes.js";
 import { byId, show } from "../ui/dom.js";
 import {
   copiesOf,
@@ -12,6 +12,7 @@ import {
   withMessageToggled,
 } from "./note-edits.js";
 import { createStepForm } from "./step-form.js";
+import { stepsOf } from "./steps.js";
 
 /** @typedef {import("../text/link-notes.js").Note} Note */
 /** @typedef {import("../wire.js").CaptionStep} Step */
@@ -35,6 +36,8 @@ export function createStepEditor({ store, author }, card, showNote) {
   let isTyping = false;
   /** @type {{undone: Version[], done: Version[]}} */
   let history = { undone: [], done: [] };
+  /** The open note as it was added, and what Undo had before. @type {{key: string, note: Note, history: typeof history} | null} */
+  let added = null;
   const form = createStepForm({
     write(text) {
       commit(new Map(notes()).set(key, { ...note(), text }), isTyping);
@@ -49,14 +52,16 @@ export function createStepEditor({ store, author }, card, showNote) {
       showsLeftOut = shows;
       void showNote(key);
     },
-    done,
-    addNext: () => step && add(noteAfter(step, store.get().story)),
+    done: () => (isUntouched() || isWritten()) && done(),
+    addNext: () => step && isWritten() && add(noteAfter(step, store.get().story)),
     remove,
   });
   const notes = () => store.get().notes;
   const note = () => notes().get(key) ?? { text: "" };
   card.append(form.root);
   for (const type of ["click", "keydown"]) byId("state-views").addEventListener(type, pickCell, true);
+  // The button copies the link at once, so an empty step must go first.
+  byId("share").addEventListener("click", () => isUntouched() && done(), true);
   // A change of the run is then the latest thing to undo.
   store.watch(["scenario"], () => remember({ undone: [], done: [] }));
   return { isOpen: () => key !== "", addForSelection, edit, done, close, withLeftOut, show: showStep };
@@ -74,11 +79,46 @@ export function createStepEditor({ store, author }, card, showNote) {
 
   /** @param {import("./note-edits.js").NewNote} made */
   function add({ tick, note: made }) {
+    dropUntouched();
     if (notes().size >= NOTES_MAX)
       return author.toast(`A link holds ${NOTES_MAX} steps.`, { hint: "Delete one first.", bad: true });
-    const added = freeKey(tick, notes());
-    commit(new Map(notes()).set(added, made));
-    return open(added);
+    added = { key: freeKey(tick, notes()), note: made, history };
+    commit(new Map(notes()).set(added.key, made));
+    return open(added.key);
+  }
+
+  /** Whether the open note is new, and its author has neither written nor chosen anything in it. */
+  function isUntouched() {
+    if (added?.key !== key || !notes().has(key) || note().text) return false;
+    return JSON.stringify(declaredBy(note())) === JSON.stringify(declaredBy(added.note));
+  }
+
+  /** The author leaves the open note. Tells whether that has removed it. */
+  function dropUntouched() {
+    const dropped = isUntouched() && added;
+    added = null;
+    if (!dropped) return false;
+    remember(dropped.history);
+    author.write({ title: store.get().title, notes: notesWithout(dropped.key) });
+    return true;
+  }
+
+  /** Asks for the text if the open note has none. The whole story explains itself. */
+  function isWritten() {
+    if (note().text || note().whole) return true;
+    form.say("Write a text for this step, or delete the step.");
+    form.focus();
+    return false;
+  }
+
+  /** @param {string} removed */
+  function notesWithout(removed) {
+    return new Map([...notes()].filter(([one]) => one !== removed));
+  }
+
+  /** The open note's step as far as the page knows it, which needs no answer from Python. */
+  function knownStep() {
+    return stepsOf(store.get(), store.get().count).find((one) => one.key === key);
   }
 
   /** A caption is changed in a copy of all captions, beside the notes that there are. @param {Step} shown */
@@ -96,11 +136,13 @@ export function createStepEditor({ store, author }, card, showNote) {
     );
   }
 
-  /** The field takes what is typed while the picture is still on its way. @param {string} next */
+  /** The form takes what is typed and chosen while the picture is still on its way. @param {string} next */
   function open(next) {
     [key, step, showsLeftOut, isTyping] = [next, undefined, undefined, false];
     store.set({ pickForStep: pickMessage, selection: null });
     form.fill(note());
+    const known = knownStep();
+    if (known) showStep(known);
     show(form.root, true);
     const shown = showNote(key);
     form.focus();
@@ -108,6 +150,7 @@ export function createStepEditor({ store, author }, card, showNote) {
   }
 
   function close() {
+    dropUntouched();
     key = "";
     store.set({ pickForStep: undefined });
     show(form.root, false);
@@ -123,7 +166,7 @@ export function createStepEditor({ store, author }, card, showNote) {
 
   function remove() {
     const removed = key;
-    commit(new Map([...notes()].filter(([one]) => one !== removed)));
+    commit(notesWithout(removed));
     close();
     void showNote(removed);
   }
@@ -142,7 +185,9 @@ export function createStepEditor({ store, author }, card, showNote) {
     };
     const next = replaced(notes(), key, { tick, note: moved });
     commit(next.notes);
-    [key, step] = [next.key, { ...step, tick }];
+    key = next.key;
+    // The picture of the old ticks is still shown, so it tells what a further click on an arrow means.
+    showStep({ ...step, ...knownStep(), tick, events: step.events });
     form.say("");
     void showNote(key);
   }
@@ -174,8 +219,10 @@ export function createStepEditor({ store, author }, card, showNote) {
   function showStep(shown) {
     if (!shown.key) return close();
     if (shown.key !== key) {
+      const isRenumbered = dropUntouched();
       [key, showsLeftOut, isTyping] = [shown.key, undefined, false];
       form.fill(note());
+      if (isRenumbered) void showNote(key);
     }
     step = shown;
     const { story, trace, until, description } = store.get();

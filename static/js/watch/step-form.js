@@ -11,7 +11,7 @@ import { button, el, set, setText, show } from "../ui/dom.js";
  * @property {(part: Partial<Note> & {tick?: number}) => void} declare
  * @property {(shows: boolean) => void} showView a phone has it only in the steps that name one
  * @property {(shows: boolean) => void} showLeftOut
- * @property {() => void} done
+ * @property {() => void} done called only while both ticks are valid, as is `addNext`
  * @property {() => void} addNext
  * @property {() => void} remove
  */
@@ -33,6 +33,8 @@ export function createStepForm({ write, declare, showView, showLeftOut, done, ad
   const [start, tick] = ["First tick", "Last tick"].map((name) =>
     el("input", { class: "field", type: "number", min: 0, required: true, "aria-label": name }),
   );
+  /** The ticks that the note has. */
+  let ticks = { first: 0, last: 0 };
   const picture = el(
     "select",
     { class: "field", "aria-label": "Main picture" },
@@ -66,8 +68,8 @@ export function createStepForm({ write, declare, showView, showLeftOut, done, ad
     el(
       "div",
       { class: "step-form-buttons" },
-      button({ class: "button button-main", title: "Done (Ctrl+Enter)" }, done, "Done"),
-      button({ class: "button" }, addNext, "Add the next step"),
+      button({ class: "button button-main", title: "Done (Ctrl+Enter)" }, () => hasValidTicks() && done(), "Done"),
+      button({ class: "button" }, () => hasValidTicks() && addNext(), "Add the next step"),
       button({ class: "button button-quiet" }, remove, "Delete"),
     ),
   );
@@ -80,16 +82,31 @@ export function createStepForm({ write, declare, showView, showLeftOut, done, ad
     set(text, { "aria-invalid": isTooLong && "true" });
     write([...typed].slice(0, NOTE_MAX_CHARS).join("").trimEnd());
   });
-  text.addEventListener("keydown", (event) => event.key === "Enter" && (event.ctrlKey || event.metaKey) && done());
+  text.addEventListener("keydown", ({ key, ctrlKey, metaKey }) => {
+    if (key === "Enter" && (ctrlKey || metaKey) && hasValidTicks()) done();
+  });
+  // The other field may hold anything, so the other end of the step comes from the note.
   start.addEventListener("change", () => {
-    if (start.reportValidity())
-      declare({ start: start.valueAsNumber, tick: Math.max(start.valueAsNumber, tick.valueAsNumber) });
+    if (isValid(start)) declare({ start: start.valueAsNumber, tick: Math.max(start.valueAsNumber, ticks.last) });
   });
   tick.addEventListener("change", () => {
-    if (tick.reportValidity())
-      declare({ tick: tick.valueAsNumber, start: Math.min(start.valueAsNumber, tick.valueAsNumber) });
+    if (isValid(tick)) declare({ tick: tick.valueAsNumber, start: Math.min(ticks.first, tick.valueAsNumber) });
   });
   picture.addEventListener("change", () => declare({ picture: /** @type {Note["picture"]} */ (picture.value) }));
+
+  /** @param {HTMLInputElement} field */
+  function isValid(field) {
+    const { valid } = field.validity;
+    set(field, { "aria-invalid": !valid && "true" });
+    if (!valid) setText(problem, `Enter a tick from 0 to ${field.max}.`);
+    return valid;
+  }
+
+  function hasValidTicks() {
+    const wrong = [start, tick].find((field) => !isValid(field));
+    wrong?.focus();
+    return !wrong;
+  }
 
   return {
     root,
@@ -104,12 +121,15 @@ export function createStepForm({ write, declare, showView, showLeftOut, done, ad
      * @param {{lastTick: number, leftOut: number, showsLeftOut: boolean, hasViews: boolean}} run */
     update(step, note, run) {
       setText(place, `Step ${step.number} of ${step.total}`);
+      ticks = { first: Math.min(note.start ?? step.start, step.tick), last: step.tick };
       for (const [field, value] of /** @type {const} */ ([
-        [start, note.start ?? step.start],
-        [tick, step.tick],
+        [start, ticks.first],
+        [tick, ticks.last],
       ])) {
-        set(field, { max: run.lastTick });
-        if (field !== field.ownerDocument.activeElement) field.value = String(value);
+        set(field, { max: Math.max(run.lastTick, step.tick) });
+        if (field === field.ownerDocument.activeElement) continue;
+        field.value = String(value);
+        set(field, { "aria-invalid": false });
       }
       picture.value = note.picture ?? "diagram";
       picture.options[1].disabled = !run.hasViews;

@@ -26,6 +26,9 @@ const BLANK_STEP = {
   misfit: "",
 };
 
+/** The key of a cell's group in a state view is its name after this. */
+export const CELL_PREFIX = "cell ";
+
 /** Lists the steps in their order; none for a run without captions and notes.
  * @param {State} state @param {number} end the playhead at the end of a story whose author has not chosen one
  * @returns {Step[]} */
@@ -53,7 +56,16 @@ function stepsWithNotes({ trace: { events }, scenario, notes, noteSteps }) {
     const later = steps.findIndex((step) => step.tick > tick || (step.whole && !step.key));
     steps.splice(later < 0 ? steps.length : later, 0, { ...BLANK_STEP, key, start: tick, tick, count });
   }
-  return steps.map((step) => ({ ...step, text: notes.get(step.key)?.text ?? step.text }));
+  return steps.map((step) => withNote(step, notes.get(step.key)));
+}
+
+/** The state view follows a note's choices before its picture has come.
+ * @param {Step} step @param {import("../text/link-notes.js").Note} [note] @returns {Step} */
+function withNote(step, note) {
+  if (!note) return step;
+  const { view, cells } = declaredBy(note);
+  const isDrawn = view === step.declared.view && `${cells}` === `${step.declared.cells}`;
+  return { ...step, text: note.text, ...(!isDrawn && { view, cells: cells.map((name) => CELL_PREFIX + name) }) };
 }
 
 /** Finds the number that a step has among others; 0 if it is not among them. @param {Step} step @param {Step[]} steps */

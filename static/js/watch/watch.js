@@ -22,6 +22,8 @@ import { currentIndex, decisiveCount, endOf, stopsOf } from "./stops.js";
 /** A presenter's remote sends the page keys. */
 const NEXT_KEYS = ["ArrowRight", "PageDown"];
 const BACK_KEYS = ["ArrowLeft", "PageUp"];
+/** If a note's picture takes longer, as in an outage, its author gets the ordinary diagram at its tick. */
+const PICTURE_WAIT_MS = 700;
 const OUTDATED = "The run has changed since you wrote this step. Check that it still fits.";
 
 /** @param {import("../store.js").State} state @returns {Plan} */
@@ -132,8 +134,11 @@ export function createWatch(parts, returnFocus) {
     };
     if (screen !== "step" || !editor?.isOpen()) showIt();
     if (!editor?.isOpen()) mainButtonOf(buttons)?.focus({ preventScroll: true });
+    const showInEditor = () => turn === notesAskedFor && editor?.isOpen() && showIt();
+    const late = setTimeout(showInEditor, PICTURE_WAIT_MS);
     await parts.session.loadNoteSteps();
-    if (turn === notesAskedFor && editor?.isOpen()) showIt();
+    clearTimeout(late);
+    showInEditor();
   }
 
   /** @param {import("./types.js").Step} step */

@@ -3,13 +3,16 @@
 import re
 from collections import Counter
 from random import Random
+from urllib.parse import quote
 
 import pytest
 from playwright.sync_api import expect
 
 from protocols.kernel.scenario.link_notes import read_notes
+from tests.support.browser.captions import FIGURE_8
+from tests.support.browser.share import copied, open_share
 from tests.support.browser.stage import Stage
-from tests.support.browser.steps import click_arrow, drawn_messages
+from tests.support.browser.steps import add_step, click_arrow, drawn_messages
 from tests.support.browser.tours import press
 
 RUN = (
@@ -70,6 +73,81 @@ def test_random_quick_choices_end_in_the_picture_that_the_link_draws(page, perso
     reader.goto(page.url)
     expect(reader.locator("#watch-card")).to_contain_text("Mine")
     Stage(reader).until(lambda: drawn_messages(reader) == drawn_messages(page))
+
+
+def set_tick(page, name, value):
+    page.get_by_label(name).fill(value)
+    page.get_by_label(name).blur()
+
+
+def test_the_editor_takes_only_valid_ticks(page):
+    Stage(page).open(LECTURE)
+    add_step(page, "Mine", done=False)
+    set_tick(page, "Last tick", "9")
+    for wrong, value, other, tick in (
+        ("Last tick", "", "First tick", "3"),
+        ("First tick", "-1", "Last tick", "7"),
+    ):
+        page.get_by_label(wrong).fill(value)
+        page.get_by_label(other).fill(tick)
+        page.get_by_label(other).blur()
+    page.get_by_label("Last tick").fill("2.5")
+    press(page, "Done")
+    expect(page.locator(".step-problem")).to_have_text("Enter a tick from 0 to 12.")
+    page.keyboard.press("Escape")
+    expect(page).to_have_url(re.compile(r"note=7:Mine&note.start=3&"))
+
+
+def test_the_editor_keeps_every_choice_through_an_outage(page, watch):
+    watch.allow("net::ERR_FAILED")
+    is_online, sockets = True, []
+
+    def connect(socket):
+        sockets.append(socket)
+        socket.connect_to_server() if is_online else socket.close()
+
+    page.route_web_socket("**/ws/", connect)
+    page.goto(LECTURE)
+    expect(page.locator("#scrubber")).to_have_value("62")
+    add_step(page, "First", done=False)
+    set_tick(page, "Last tick", "3")
+    is_online = False
+    page.route("**/poll/**", lambda route: route.abort())
+    sockets[-1].close()
+    press(page, "Add the next step")
+    expect(page.locator(".step-options")).to_contain_text("Step 2 of 2")
+    page.locator("#step-text").fill("Second")
+    page.locator('#state-views [data-group="cell s2/12"]').click()
+    set_tick(page, "Last tick", "9")
+    page.get_by_role("checkbox", name="Fields").check()
+    expect(page.locator(".step-dot[aria-current]")).to_have_text("2")
+    expect(page.locator("[data-ringed]")).to_have_count(1)
+    press(page, "Done")
+    kept = notes_in_address(page, lambda sent: sent.notes.get("9") == "Second").declared["9"]
+    assert (kept.cells, kept.fields) == (("s2/12",), True)
+
+
+def test_no_way_out_of_the_editor_leaves_an_empty_step(page):
+    Stage(page).open(LECTURE)
+    add_step(page, "Mine")
+    for leave in (
+        lambda: press(page, "Done"),
+        lambda: page.keyboard.press("Escape"),
+        page.locator(".step-dot").first.click,
+        lambda: (open_share(page), press(page, "Close")),
+    ):
+        if not page.locator("#step-text").is_visible():
+            page.locator(".watch-edit").click()
+        press(page, "Add the next step")
+        expect(page.locator(".step-dot")).to_have_count(2)
+        leave()
+        expect(page.locator(".step-dot")).to_have_count(1)
+        notes_in_address(page, lambda sent: list(sent.notes.values()) == ["Mine"])
+    page.locator(".watch-edit").click()
+    page.locator("#step-text").fill("")
+    for name in ("Done", "Add the next step"):
+        press(page, name)
+        expect(page.locator(".step-problem")).to_contain_text("Write a text")
 
 
 def test_each_entry_of_the_history_keeps_its_whole_fragment(page):
