@@ -150,6 +150,17 @@ def test_no_way_out_of_the_editor_leaves_an_empty_step(page):
         expect(page.locator(".step-problem")).to_contain_text("Write a text")
 
 
+def test_add_a_step_stays_on_one_line_beside_a_long_heading(person):
+    page = person(viewport={"width": 1280, "height": 720})
+    stage = Stage(page).open(LECTURE)
+    stage.grasp("s3~s1.RequestVote")
+    page.locator("#selected-kind").evaluate("(one) => one.append('00 to 1000')")
+    heights = [
+        page.locator(one).bounding_box()["height"] for one in ("#selected-step", "#deselect")
+    ]
+    assert heights[0] < heights[1] + 4
+
+
 def test_each_entry_of_the_history_keeps_its_whole_fragment(page):
     run = "/raft/?n=3&t=12&h=5&logs=empty&seed=1&until=40&do=crash:s1@20"
     stage = Stage(page).open(f"{run}#title=Ann&note=20:from+Ann")
