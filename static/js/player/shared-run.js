@@ -1,7 +1,8 @@
 // The run of the link that was opened, and the titles and notes of runs. Keeps `title` and `notes`
 // in the store. Their author keeps them through every change. For a reader, a changed run hides the title and the notes
-// after the change, and they return with their run.
+// after the change. They return with their run, or when the reader keeps them.
 import { isComplete } from "../run/trace.js";
+import { plural } from "../text/format.js";
 import { NO_NOTES, readNotes, tickOfKey, writeNotes } from "../text/link-notes.js";
 import { joinUntil, runOf, sameRun, splitUntil } from "../text/live-text.js";
 import { interventionsOf } from "../text/run-names.js";
@@ -12,6 +13,7 @@ import { countToShow, presetTick, readAim, readFragment, same } from "./opening-
 /** @typedef {import("../text/link-notes.js").Notes} Notes */
 /** @typedef {import("../types.js").WireEvent} WireEvent */
 /** @typedef {import("./opening-position.js").Wanted} Wanted */
+/** @typedef {{hasTitle: boolean, steps: number}} LeftOut */
 /**
  * @typedef {object} Parts
  * @property {import("../store.js").Store} store
@@ -44,7 +46,25 @@ export function followSharedRun({ store, session, open, toast }, fragment, isOwn
 
   show(source.notes);
   store.watch(["trace"], update);
-  return { isOpened: !isOwn, hasWords: hasText(source.notes), isShown, hasOwnNotes, isOutdated, restore, write, visit };
+  return {
+    isOpened: !isOwn,
+    hasWords: hasText(source.notes),
+    isShown,
+    hasOwnNotes,
+    isOutdated,
+    leftOut,
+    /** Makes the words that are left out the user's own, on the run on the stage. */
+    keep: () => write(source.notes),
+    restore,
+    write,
+    visit,
+  };
+
+  /** What the run on the stage lacks of the words that were written for the run before. @returns {LeftOut} */
+  function leftOut() {
+    const { title, notes } = store.get();
+    return { hasTitle: source.notes.title !== title, steps: source.notes.notes.size - notes.size };
+  }
 
   /** Whether somebody has written notes for the run on the stage, and not for one before a change. */
   function hasOwnNotes() {
@@ -174,6 +194,19 @@ export function followSharedRun({ store, session, open, toast }, fragment, isOwn
     open(opened.text);
     if (wanted !== "best") session.expect(wanted);
   }
+}
+
+/** The sentence about words that are left out, and the label of the button that keeps them; null if none are.
+ * @param {LeftOut} leftOut */
+export function offerToKeep({ hasTitle, steps }) {
+  if (!hasTitle && steps <= 0) return null;
+  const lost = hasTitle
+    ? `the link’s title${steps > 0 ? ` and ${plural(steps, "step")}` : ""}`
+    : `${steps} of the link’s steps`;
+  return {
+    sentence: `The run has changed, and goes on without ${lost}.`,
+    label: `Keep ${Number(hasTitle) + steps > 1 ? "them" : "it"} as mine`,
+  };
 }
 
 /** @param {Notes} notes */

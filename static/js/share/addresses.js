@@ -1,5 +1,6 @@
 // The addresses and the HTML with which a run leaves Parley (docs/sharing.md).
 import { readAim } from "../player/opening-position.js";
+import { withCommas } from "../text/format.js";
 import { NO_NOTES, withNotes, withoutNotes, writeNotes } from "../text/link-notes.js";
 import { currentPath, siteOrigin } from "../ui/site.js";
 
@@ -26,6 +27,14 @@ import { currentPath, siteOrigin } from "../ui/site.js";
 /** @typedef {{count: number, stepNumber?: number}} Place where a link opens; a step has the playhead of its story's end */
 
 const EMBED_HEIGHT_PX = 600;
+/** The length of a message on Discord. */
+const CHAT_MAX_CHARS = 2_000;
+
+/** A sentence, or "" if the link fits into a chat's message. @param {string} link */
+export const lengthWarning = ({ length }) =>
+  length > CHAT_MAX_CHARS
+    ? `The link has ${withCommas(length)} characters, and some chats allow only ${withCommas(CHAT_MAX_CHARS)}.`
+    : "";
 
 /** @param {URL} link of the run @param {string} suffix @param {PictureOptions} options */
 export function fileAddress(link, suffix, { kind, theme, part, panels, showsAll, isDecisive }) {

@@ -1,11 +1,10 @@
 // The share dialog's first tab: the title and the steps, what a chat shows of the link, and the link itself.
 import { request } from "../connection/request.js";
-import { withCommas } from "../text/format.js";
-import { button, el, fill, set, setText } from "../ui/dom.js";
+import { button, el, fill, set, setText, show } from "../ui/dom.js";
 import { howToCopy } from "../ui/how-to-copy.js";
 import { reachOf, reachWarning } from "../ui/link-reach.js";
 import { lacks } from "../ui/site.js";
-import { pathOf, previewAddress, shortLinkWith, withPlace } from "./addresses.js";
+import { lengthWarning, pathOf, previewAddress, shortLinkWith, withPlace } from "./addresses.js";
 import { checked } from "./files.js";
 import { ownWords } from "./own-words.js";
 import { imageOrReason, linkField, row, showsAllNodes } from "./pieces.js";
@@ -15,6 +14,7 @@ import { imageOrReason, linkField, row, showsAllNodes } from "./pieces.js";
 const NO_ADDRESS =
   "This page has no address. Send this text or a saved picture to somebody who has Parley. " +
   "Pasted or dropped there, it opens this run with your changes.";
+const CODE_IN_PICTURE = "So does a saved picture: dropping that file on Parley opens the same code and run.";
 const WITHOUT_SEES = "Chat previews, new classes and “Turn into a tour”";
 
 /** @param {Shared} shared @param {boolean} copied @param {import("./types.js").Teaching[]} teaching
@@ -27,7 +27,11 @@ export function linkTab(shared, copied, teaching) {
     foot.changed();
   });
   const side = [
-    ...(shared.hasCode ? [codeNote(shared)] : lacks("server") ? [] : chatPreview(shared)),
+    ...(shared.hasCode
+      ? [row("The link contains your code", CODE_IN_PICTURE)]
+      : lacks("server")
+        ? []
+        : chatPreview(shared)),
     ...(teaching.length > 0 && shared.state.sees ? [showsAllNodes(WITHOUT_SEES, shared.state)] : []),
     ...teaching.map((one) => teachingRow(shared, one)),
   ];
@@ -52,15 +56,6 @@ function chatPreview(shared) {
     el("div", { class: "share-card" }, el("div", { class: "share-card-picture" }, ...picture.nodes), words),
     el("p", { class: "small muted" }, "Chats show these words, made from the run. Yours appear when the link opens."),
   ];
-}
-
-/** @param {Shared} shared */
-function codeNote(shared) {
-  return row(
-    "The link contains your code",
-    `It has about ${withCommas(shared.link().length)} characters. If a chat program cuts it, send a saved ` +
-      "picture as a file: dropping that file on Parley opens the same code and run.",
-  );
 }
 
 /** @param {Shared} shared @param {import("./types.js").Teaching} teaching */
@@ -88,7 +83,17 @@ function linkFoot(shared, copied) {
   const status = el("strong", { class: "share-status", role: "status" });
   if (!lacks("pages")) say(copied, howToCopy("link"));
   const main = action("Copy", `Copy the ${subject}`, () => copyLink(Promise.resolve(field.value)));
-  main.classList.add("button-main");
+  const tooLong = el("strong", { class: "small share-reach" });
+  // A saved web page cannot save another, but a picture holds the link too.
+  const showFile = () => shared.showTab(lacks("pages") ? "Picture" : "File");
+  const fileFirst = el(
+    "div",
+    { class: "share-line share-file-first" },
+    tooLong,
+    button({ class: "button button-main" }, showFile, "Send a file"),
+  );
+  const isLocal = !lacks("pages") && reachOf(shared.link()) === "computer";
+  const fileInstead = button({ class: "share-text-button" }, showFile, "Send a file instead");
   const short =
     !lacks("server") && !shared.hasCode && action("Make a short link", "Make a short link", () => copyLink(shorten()));
   if (short)
@@ -96,13 +101,19 @@ function linkFoot(shared, copied) {
   const node = el(
     "div",
     { class: "share-foot" },
+    fileFirst,
     el("div", { class: "share-line" }, field, main),
-    el("p", {}, status, " ", ...aboutLink(shared), " ", opens, short),
+    el("p", {}, status, " ", aboutLink(shared), " ", fileInstead, " ", opens, short),
   );
-  sayStep();
+  describeLink();
   return { node, changed };
 
-  function sayStep() {
+  function describeLink() {
+    const warning = lengthWarning(field.value);
+    setText(tooLong, warning);
+    show(fileFirst, warning !== "");
+    show(fileInstead, isLocal && !warning);
+    main.classList.toggle("button-main", !warning);
     const { stepNumber } = shared.place();
     setText(opens, stepNumber ? `It opens at step ${stepNumber}. ` : "");
   }
@@ -115,7 +126,7 @@ function linkFoot(shared, copied) {
 
   function changed() {
     field.value = shortLink ? shortLinkWith(shortLink, shared.notes, shared.place()) : shared.link();
-    sayStep();
+    describeLink();
     say(false, `Copy the changed ${subject}.`);
   }
 
@@ -136,11 +147,9 @@ function linkFoot(shared, copied) {
   }
 }
 
-/** What the link holds, or else who cannot open it. If nobody else can, it offers the file. @param {Shared} shared */
+/** What the link holds, or else who cannot open it. @param {Shared} shared */
 function aboutLink(shared) {
-  if (lacks("pages")) return [NO_ADDRESS];
-  const reach = reachOf(shared.link());
-  if (reach === "anywhere") return ["The link holds the run, the title and the steps."];
-  const file = button({ class: "share-text-button" }, () => shared.showTab("File"), "Send a file instead");
-  return [el("strong", { class: "share-reach" }, reachWarning(shared.link())), " ", reach === "computer" && file];
+  if (lacks("pages")) return NO_ADDRESS;
+  const warning = reachWarning(shared.link());
+  return warning ? el("strong", { class: "share-reach" }, warning) : "The link holds the run, the title and the steps.";
 }

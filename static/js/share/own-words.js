@@ -1,9 +1,10 @@
 // The share dialog's field for the title, and its way to the steps, which are written on the stage.
 import { toldCount, withAccount } from "../panels/account/follow.js";
-import { accountAt } from "../run/account.js";
+import { offerToKeep } from "../player/shared-run.js";
 import { plural } from "../text/format.js";
 import { lengthOf, plainLine, TITLE_MAX_CHARS } from "../text/link-notes.js";
 import { button, byId, el, set, setText } from "../ui/dom.js";
+import { receivedTitle } from "../watch/received-title.js";
 import { watchLoaders } from "./watch-loader.js";
 
 /** @param {import("./types.js").Shared} shared @param {(title: string) => void} onChange */
@@ -22,6 +23,7 @@ export function ownWords(shared, onChange) {
   suggestTitle(state);
   void withAccount(stage.store, state).then(suggestTitle);
   return [
+    leftOutWords(shared),
     el("label", { class: "share-label", for: "share-run-title" }, "Title"),
     input,
     problem,
@@ -31,10 +33,28 @@ export function ownWords(shared, onChange) {
   /** The reader's page gets the same title with the run, so the link needs only one that was typed.
    * @param {typeof state} told */
   function suggestTitle(told) {
-    const suggested = state.hidesSituation ? "" : accountAt(told.trace, toldCount(told)).title;
+    const suggested = state.hidesSituation || state.description.drawn ? "" : receivedTitle(told, toldCount(told));
     // The attribute does not replace what has been typed.
     set(input, { value: state.title || suggested, placeholder: suggested || "Add a title" });
   }
+}
+
+/** @param {import("./types.js").Shared} shared */
+function leftOutWords({ stage, close }) {
+  const offer = !stage.inRoom.code && offerToKeep(stage.shared.leftOut());
+  if (!offer) return null;
+  const keep = () => {
+    stage.shared.keep();
+    // The link on the clipboard and all tabs lack these words, so sharing begins again.
+    byId("share-dialog").addEventListener("close", () => byId("share").click());
+    close();
+  };
+  return el(
+    "div",
+    { class: "share-line share-keep" },
+    el("p", { class: "small share-left-out" }, offer.sentence),
+    button({ class: "button button-small" }, keep, offer.label),
+  );
 }
 
 /** @param {import("./types.js").Shared} shared */

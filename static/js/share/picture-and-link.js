@@ -8,6 +8,7 @@ import { closeButton, openModal } from "../ui/modal.js";
 import { saveAs } from "../ui/save-file.js";
 import { lacks } from "../ui/site.js";
 import { loadSheet } from "../ui/style-sheet.js";
+import { lengthWarning } from "./addresses.js";
 import { filesOf, linkToShare } from "./files.js";
 import { dataAddressOf, pastedHtml } from "./pasted-html.js";
 import { imageOrReason, linkField, showsAllNodes } from "./pieces.js";
@@ -29,7 +30,10 @@ export async function pictureAndLink(state, address, files = filesOf) {
     { signal: new AbortController().signal },
   );
   const seen = showsAllNodes("Pictures", state);
-  const hint = `${lacks("pages") ? NO_ADDRESS : reachWarning(link)} ${seen ? seen.textContent : ""}`.trim();
+  const tooLong = lengthWarning(link) && `${lengthWarning(link)} “Share” can save a file.`;
+  const hint = [lacks("pages") ? NO_ADDRESS : reachWarning(link), tooLong, seen ? seen.textContent : ""]
+    .filter(Boolean)
+    .join(" ");
   return {
     picture,
     text: new Blob([link], { type: "text/plain" }),

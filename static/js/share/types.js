@@ -12,7 +12,8 @@
  * @property {() => string} link
  * @property {Pick<ReturnType<typeof import("../player/session.js").createSession>,
  *   "writeAddress" | "loadNoteSteps">} session
- * @property {{write: (notes: Notes) => void, isOutdated: (key: string) => boolean}} shared
+ * @property {Pick<ReturnType<typeof import("../player/shared-run.js").followSharedRun>,
+ *   "write" | "isOutdated" | "leftOut" | "keep">} shared
  */
 /**
  * @typedef {object} OwnCode a protocol that is not the library's; the functions reject with a sentence

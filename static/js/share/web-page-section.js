@@ -51,7 +51,7 @@ export function webPageSection(shared) {
   const save = button({ class: "button button-main", id: "save-page" }, onSave, SAVE);
   const opens = first.endsHere
     ? "It ends at this moment, because the class does not see the future."
-    : `It opens at this ${shared.state.step ? "step" : "moment"}.`;
+    : `It opens at ${shared.state.step ? `step ${shared.place().stepNumber}` : "this moment"}.`;
   return el(
     "div",
     { class: "save-page" },

@@ -2,6 +2,7 @@
 // screen, and the way back to the shared run. The code in watch/ is loaded when it is first needed.
 import { accountedTrace, toldCount } from "../panels/account/follow.js";
 import { readFragment, readStep } from "../player/opening-position.js";
+import { offerToKeep } from "../player/shared-run.js";
 import { accountAt } from "../run/account.js";
 import { CAPTION_KEYS, hasCaptions, hidesCaptions, watchLabel } from "../run/captions.js";
 import { annotatedBefore } from "../run/latest-annotation.js";
@@ -59,6 +60,7 @@ export function offerWatchOnStage(stage, fragment) {
   });
   watchLoaders.set(store, load);
   if (author) offerWriting(store, load);
+  tellOfLeftOutWords(stage);
   byId("scenario-play").addEventListener("click", async () => (await load()).start() || replay());
   stage.onReturn((next) => showStep(readStep(next)));
   for (const opener of document.querySelectorAll("[data-introduction]")) {
@@ -91,6 +93,22 @@ function offerWriting(store, load) {
     opener.addEventListener("click", add);
     store.watch([...CAPTION_KEYS, "sees"], (state) => show(opener, !(hidesCaptions(state) || state.sees)));
   }
+}
+
+/** Nobody may lose a title or a step unawares. The share dialog repeats the offer.
+ * @param {import("./create-stage.js").Stage} stage */
+function tellOfLeftOutWords({ store, shared, toast }) {
+  /** @type {string | undefined} */
+  let told;
+  let notice = new AbortController();
+  store.watch(["trace", "title", "notes"], ({ trace }) => {
+    const offer = offerToKeep(shared.leftOut());
+    // While the changed run arrives, it is not known yet how many steps it leaves out.
+    if (offer?.sentence === told || (offer && !trace.done)) return;
+    notice.abort();
+    [told, notice] = [offer?.sentence, new AbortController()];
+    if (offer) toast(offer.sentence, { action: { label: offer.label, act: shared.keep }, until: notice.signal });
+  });
 }
 
 /** A class has no sender and no links to steps. room/class-steps.js shows the host's steps to the others.

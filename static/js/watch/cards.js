@@ -1,12 +1,12 @@
 // The contents of a link's first screen, and of the card at each stop of “Play from the start”.
-import { changedScenarioName } from "../text/run-names.js";
 import { drawAccount, wordAndText } from "../panels/account/list.js";
 import { withFaultNumbers } from "../panels/account/number.js";
 import { writeSentence } from "../panels/situation.js";
-import { accountAt, isFault, linesAt } from "../run/account.js";
+import { isFault, linesAt } from "../run/account.js";
 import { watchLabel } from "../run/captions.js";
 import { explainedAt } from "../run/latest-annotation.js";
 import { button, el, icon } from "../ui/dom.js";
+import { receivedTitle } from "./received-title.js";
 import { currentIndex } from "./stops.js";
 
 /** @typedef {import("../store.js").State} State */
@@ -36,19 +36,7 @@ export function titleAndEnding(state, { end, origin }) {
   writeSentence(ending, { word, text });
   if (tickAt(state, end) !== tickAt(state, origin))
     ending.prepend(el("small", {}, `At the end, tick ${tickAt(state, end)}`));
-  const preset = description.presets.find(({ query }) => query === state.scenario);
-  return [
-    el(
-      "h2",
-      { dir: "auto" },
-      title ||
-        preset?.title ||
-        changedScenarioName(trace.header?.text ?? "", description.presets) ||
-        accountAt(trace, end).title ||
-        description.title,
-    ),
-    ending,
-  ];
+  return [el("h2", { dir: "auto" }, title || receivedTitle(state, end) || description.title), ending];
 }
 
 /** Finds the step of a line's note, or else the first one that has reached the line.

@@ -109,7 +109,10 @@ def test_a_phone_watches_a_shared_run_tries_a_repair_and_returns(person, accessi
     expect(page).to_have_url(re.compile("do=heal@"))
     expect(page).not_to_have_title(re.compile("Two leaders"))
     expect(card).to_be_hidden()
+    notice = page.locator(".toast", has_text="without the link’s title")
+    expect(notice.get_by_role("button", name="Keep it as mine")).to_be_visible()
     press(page, "Back to the shared run")
+    expect(notice).to_have_count(0)
     expect(page).to_have_url(re.compile(r"until=80(?!.*heal).*#title=Two.*&e=522"))
 
     # Without notes, the moments of the account are the stops.

@@ -191,6 +191,7 @@ def test_an_author_writes_steps_and_a_phone_reads_them(person, accessible):
     expect(page.locator("#share-link")).to_have_value(re.compile("#step=1&.*title=Roll-back"))
     link = page.input_value("#share-link").removeprefix("https://parley.example")
     assert tuple(read_notes(link).notes.values()) == TEXTS
+    expect(open_share(page, "File").locator(".save-page")).to_contain_text("It opens at step 1.")
     code = open_share(page, "Picture").get_by_alt_text("QR code of the link")
     expect(code).to_have_attribute("src", re.compile("path="))
     assert "note=" not in unquote(code.get_attribute("src"))

@@ -150,6 +150,44 @@ def test_no_way_out_of_the_editor_leaves_an_empty_step(page):
         expect(page.locator(".step-problem")).to_contain_text("Write a text")
 
 
+def test_the_share_dialog_keeps_words_that_a_change_has_left_out(page):
+    stage = Stage(page).open(LECTURE.replace("#", "#title=Mine&note=9:Late&"))
+    stage.grasp("s3~s1.RequestVote")
+    stage.after(stage.action("drop").click)
+    expect(page.locator(".toast")).to_contain_text("without the link’s title and 1 step")
+    dialog = open_share(page)
+    dialog.get_by_role("button", name="Keep them as mine").click()
+    expect(page.locator("#share-link")).to_have_value(re.compile("drop.*title=Mine&note=9:Late"))
+    expect(dialog.get_by_label("Title")).to_have_value("Mine")
+    expect(page.locator(".toast")).to_have_count(0)
+
+
+def test_share_shows_the_title_that_the_receiver_reads(page, person):
+    stage = Stage(page).open(f"/{FIGURE_8}")
+    stage.grasp(page.locator("#diagram .dg-arrow").first.get_attribute("data-name"))
+    stage.after(stage.action("drop").click)
+    title = open_share(page).get_by_label("Title")
+    reader = person()
+    Stage(reader).open(page.input_value("#share-link"))
+    expect(reader.locator("#account-title")).to_contain_text("more change")
+    expect(title).to_have_value(reader.locator("#account-title").text_content())
+
+
+def test_share_offers_the_file_first_while_the_link_is_too_long_for_a_chat(person):
+    page = person(permissions=["clipboard-read", "clipboard-write"])
+    notes = "".join(f"&note={tick}:{quote('ж' * 71)}" for tick in range(1, 5))
+    Stage(page).open(LECTURE + notes)
+    dialog = open_share(page)
+    main = dialog.locator(".share-foot .button-main").filter(visible=True)
+    expect(main).to_have_text("Copy")
+    dialog.get_by_label("Title").fill("ж" * 80)
+    expect(main).to_have_text("Send a file")
+    short = copied(page, "Make a short link")
+    expect(dialog).to_contain_text(f"has {len(short):,} characters")
+    main.click()
+    expect(dialog.get_by_role("button", name="Save as a web page")).to_be_visible()
+
+
 def test_add_a_step_stays_on_one_line_beside_a_long_heading(person):
     page = person(viewport={"width": 1280, "height": 720})
     stage = Stage(page).open(LECTURE)

@@ -81,3 +81,15 @@ test("Undo leads to the link's run, and keeps the link's playhead for the way ba
   shared.restore();
   assert.deepEqual([words(), calls], [["T"], [["seek", 3]]]);
 });
+
+test("a reader learns what a change leaves out, and can keep it through further changes", () => {
+  const { shared, show, words } = opened("#title=T&note=10:x&note=20:y&note=30:z");
+  assert.deepEqual(shared.leftOut(), { hasTitle: false, steps: 0 });
+  show(`${RUN}&do=x`, events("a", "b", "x", "d"));
+  assert.deepEqual(shared.leftOut(), { hasTitle: true, steps: 2 });
+  shared.keep();
+  assert.deepEqual([words(), shared.leftOut()], [["T", "10", "20", "30"], { hasTitle: false, steps: 0 }]);
+  assert.deepEqual(["10", "20"].map(shared.isOutdated), [false, true]);
+  show(`${RUN}&do=x&do=y`, events("y"));
+  assert.deepEqual(words(), ["T", "10", "20", "30"]);
+});
