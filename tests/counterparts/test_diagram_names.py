@@ -29,5 +29,6 @@ def test_both_fill_the_same_names_into_a_figure():
     sends = "do=request:a:send:to=b@1&do=request:a:send:to=c@1&do=drop:a~c.Note&do=crash:c@2"
     figure = header(parse(f"diagram/?n=3&cut=0-1-0&select=b1&{sends}"))["figure"]
     fill = "([figure, texts]) => page.named(figure, new Map(Object.entries(texts)))"
-    answers = answers_of_script("own-diagram/names.js", fill, [[figure, TEXTS], [figure, {}]])
-    assert answers == [named(figure, Names(TEXTS)), named(figure, Names())]
+    all_texts = [TEXTS, {}, {"a": "אבי", "c": "Bo علي", "a1b": "שלום!", "c1": "𞤀"}]
+    answers = answers_of_script("own-diagram/names.js", fill, [[figure, one] for one in all_texts])
+    assert answers == [named(figure, Names(one)) for one in all_texts]

@@ -28,6 +28,10 @@ _WITHOUT_KEY: Final = {
     "name": "A name belongs to no process.",
     "label": "A label belongs to no event or message.",
 }
+_RIGHT_TO_LEFT: Final = re.compile(
+    "[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\U00010800-\U00010fff\U0001e800-\U0001efff]"
+)
+"""the blocks of Unicode for scripts that run from right to left"""
 _SLOT: Final = re.compile(r"\{(\w+)\}")
 
 
@@ -80,6 +84,13 @@ def slot(key: str) -> str:
     return f"{{{key}}}"
 
 
+def isolated(text: str) -> str:
+    """A name for a sentence or a list, where it must not change places with what is beside it."""
+    if not _RIGHT_TO_LEFT.search(text):
+        return text
+    return f"\N{FIRST STRONG ISOLATE}{text}\N{POP DIRECTIONAL ISOLATE}"
+
+
 def named(figure: Figure, names: Names) -> Figure:
     """The figure as people read it: with these names and labels, and without slots."""
     texts = names.texts
@@ -87,15 +98,17 @@ def named(figure: Figure, names: Names) -> Figure:
     def word(found: re.Match[str]) -> str:
         key = found[1]
         if len(key) == 1:
-            return texts.get(key, key.upper())
-        return f"“{texts[key]}” " if key in texts else ""
+            return isolated(texts.get(key, key.upper()))
+        return f"“{isolated(texts[key])}” " if key in texts else ""
 
     def filled(sentence: str, label: str = "") -> str:
-        return _SLOT.sub(word, sentence) + (label and f": “{label}”")
+        return _SLOT.sub(word, sentence) + (label and f": “{isolated(label)}”")
 
     return {
         **figure,
-        "processes": list(map(filled, figure["processes"])),
+        "processes": [
+            texts.get(one, one.upper()) for one in PROCESS_IDS[: len(figure["processes"])]
+        ],
         "events": [
             {**one, "text": text, "sentence": filled(one["sentence"], text)}
             for one in figure["events"]

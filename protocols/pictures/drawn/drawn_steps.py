@@ -1,4 +1,4 @@
-"""The storyboard of a drawn diagram: the text of each step, beside its events and messages."""
+"""The steps of a drawn diagram: as a list, and as a storyboard with the events of each step."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ from math import ceil
 from typing import Final
 
 from protocols.exams.diagram.shapes import Figure, FigureMessage
+from protocols.kernel import listed
 from protocols.kernel.common.errors import Malformed
 from protocols.pictures.drawn.drawn_shapes import draw_events, draw_lifelines, grid_of
 from protocols.pictures.options import PictureOptions, sender_notes, site_name
@@ -27,8 +28,24 @@ LINES_MAX: Final = 60
 DIAGRAM_LEFT: Final = 2 * MARGIN + TEXT_WIDTH
 
 
+def step_texts(run: Run, figure: Figure, options: PictureOptions) -> list[tuple[str, str]]:
+    """For each of the link's steps, a heading that names its events, and its text."""
+    sent, texts = sender_notes(options), []
+    for step in note_steps(run.finish(), sent.declared) if sent.notes else ():
+        letters = sorted(
+            (figure["events"][index]["letter"] for index in _own(figure, step)[0]),
+            key=lambda letter: (len(letter), letter),
+        )
+        events = f": {listed(letters)}" if letters and not step.whole else ""
+        texts.append((_place(step) + events, sent.notes[step.key]))
+    return texts
+
+
 def drawn_storyboard(run: Run, figure: Figure, options: PictureOptions) -> str:
-    """Raises Malformed if the link has no steps."""
+    """It ends with the whole diagram if an event or a message is in no step.
+
+    Raises Malformed if the link has no steps.
+    """
     sent, theme = sender_notes(options), THEMES[options.theme]
     if not sent.notes:
         hint = "Add a step, or choose the diagram or the slide."
@@ -40,12 +57,20 @@ def drawn_storyboard(run: Run, figure: Figure, options: PictureOptions) -> str:
     ]
     shapes: list[Shape] = [*directed(heading, title, WIDTH - 2 * MARGIN)]
     top, steps = heading[-1].y + MARGIN, note_steps(run, sent.declared)
-    for step in steps:
-        part = _part_of(figure, step)
+    owns = [_own(figure, step) for step in steps]
+    rows = [
+        (_place(step), sent.notes[step.key], _part_of(figure, *own, step.start))
+        for step, own in zip(steps, owns, strict=True)
+    ]
+    everything = set(range(len(figure["events"])))
+    lacks_event = everything != {index for indexes, _ in owns for index in indexes}
+    if lacks_event or any(all(one not in own for _, own in owns) for one in figure["messages"]):
+        rows.append(("The whole diagram", "", _part_of(figure, everything, figure["messages"], 0)))
+    for place, text, part in rows:
         grid = grid_of(part, room)
         scale = room / grid.width
         diagram = [*draw_lifelines(part, grid, theme), *draw_events(part, grid, theme)]
-        caption = _caption(step, sent.notes[step.key], top + MARGIN, theme)
+        caption = _caption(place, text, top + MARGIN, theme)
         shapes += [Line(MARGIN, top, WIDTH - MARGIN, top, theme.line, 1), *caption]
         shapes += moved(diagram, DIAGRAM_LEFT, top + 8, scale)
         top = max(top + grid.height * scale + 16, caption[-1].y + MARGIN)
@@ -54,8 +79,12 @@ def drawn_storyboard(run: Run, figure: Figure, options: PictureOptions) -> str:
     return svg_document(run, options, (WIDTH, ceil(top + MARGIN)), title, description, shapes)
 
 
-def _caption(step: CaptionStep, text: str, top: float, theme: Theme) -> list[Text]:
-    place = Text(MARGIN, top, f"Step {step.number} of {step.total}", theme.muted, True, "start", 15)
+def _place(step: CaptionStep) -> str:
+    return f"Step {step.number} of {step.total}"
+
+
+def _caption(heading: str, text: str, top: float, theme: Theme) -> list[Text]:
+    place = Text(MARGIN, top, heading, theme.muted, True, "start", 15)
     lines = (
         line
         for paragraph in text.split("\n")
@@ -93,10 +122,12 @@ def _own(figure: Figure, step: CaptionStep) -> tuple[set[int], list[FigureMessag
     return {*alone, *ends}, messages
 
 
-def _part_of(figure: Figure, step: CaptionStep) -> Figure:
-    """Without empty rows. A process that is down as the step begins shows its crash."""
-    events, (indexes, messages) = figure["events"], _own(figure, step)
-    first = min((events[index]["row"] for index in indexes), default=step.start)
+def _part_of(
+    figure: Figure, indexes: set[int], messages: list[FigureMessage], start: int
+) -> Figure:
+    """These events without empty rows. A process that is down before them shows its crash."""
+    events = figure["events"]
+    first = min((events[index]["row"] for index in indexes), default=start)
     by_row = sorted(range(len(events)), key=lambda index: events[index]["row"])
     latest = {events[index]["process"]: index for index in by_row if events[index]["row"] < first}
     kept = sorted(indexes | {one for one in latest.values() if events[one]["kind"] == "crash"})

@@ -64,7 +64,7 @@ def mermaid(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> str:
     """
     head = ["sequenceDiagram", f"%% {options.link(run.scenario)}"]
     if figure := drawn_figure(run, options):
-        return _joined([*head, *drawn_mermaid(figure, _escaped)]) + "\n"
+        return _joined([*head, *drawn_mermaid(run, figure, options, _escaped)]) + "\n"
     part = first_part(run, options)
     selected, story = selected_events(run, part), read_story(run, part)
     writer = _Writer(run, selected, story)

@@ -355,7 +355,8 @@ def title_rows(options: PictureOptions, width: int) -> list[Row]:
 def text(run: Run, options: PictureOptions = DEFAULT_OPTIONS, width: int = TEXT_COLUMNS) -> str:
     """Headline, diagram and link as plain text, for a font of fixed width."""
     if figure := drawn_figure(run, options):
-        lines = (row for line in drawn_text(figure) for row in wrap(line, width) or [""])
+        whole = drawn_text(run, figure, options)
+        lines = (row for line in whole for row in wrap(line, width) or [""])
         return "\n".join([*lines, "", options.link(run.scenario), ""])
     heading = [row.text for row in title_rows(options, width)]
     heading += wrap(headline(run, options).text, width)

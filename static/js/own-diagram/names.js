@@ -13,6 +13,13 @@ export const LABELS_MAX = 60;
 const NAME = /^name=([a-h])(?::|%3[Aa])(.*)$/s;
 const LABEL = /^label=([a-h][1-9]\d{0,2}[a-h]?)(?::|%3[Aa])(.*)$/s;
 
+/** The blocks of Unicode for scripts that run from right to left. */
+const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
+
+/** A name for a sentence or a list, in which it must not change places with the names and numbers beside it.
+ * @param {string} text */
+export const isolated = (text) => (RIGHT_TO_LEFT.test(text) ? `\u2068${text}\u2069` : text);
+
 /** The id of a process in links. @param {number} process */
 export const nodeOf = (process) => String.fromCharCode("a".charCodeAt(0) + process);
 
@@ -51,16 +58,16 @@ export function readNames(fragment) {
 export function named(figure, names) {
   /** @param {string} _slot @param {string} key */
   function word(_slot, key) {
-    if (key.length === 1) return names.get(key) ?? key.toUpperCase();
-    return names.has(key) ? `“${names.get(key)}” ` : "";
+    if (key.length === 1) return isolated(names.get(key) ?? key.toUpperCase());
+    return names.has(key) ? `“${isolated(names.get(key) ?? "")}” ` : "";
   }
   const filled = (/** @type {string} */ sentence) => sentence.replace(/\{(\w+)\}/g, word);
   return {
     ...figure,
-    processes: figure.processes.map(filled),
+    processes: figure.processes.map((_, process) => names.get(nodeOf(process)) ?? nodeOf(process).toUpperCase()),
     events: figure.events.map((one) => {
       const text = names.get(one.key) ?? "";
-      return { ...one, text, sentence: filled(one.sentence) + (text && `: “${text}”`) };
+      return { ...one, text, sentence: filled(one.sentence) + (text && `: “${isolated(text)}”`) };
     }),
     messages: figure.messages.map((one) => ({ ...one, text: names.get(one.key) ?? "" })),
     answers: figure.answers.map((one) => ({ ...one, reasons: one.reasons.map(filled) })),

@@ -6,6 +6,7 @@ import { watchFigure } from "./editor.js";
 import { gridOf, presentedZoom } from "./grid.js";
 import { drawCut, drawLines, drawTicks } from "./lines.js";
 import { openMessageDialog, openNameDialog } from "./name-dialog.js";
+import { isolated } from "./names.js";
 import { idOf, removeProcess, stepCut } from "./sketch.js";
 import { markStep, scrollToStep } from "./step-view.js";
 
@@ -200,7 +201,7 @@ function legendOf({ figure: { processes, events, messages }, grid: { isCompact }
   return [
     Boolean(events[0]?.lamport) && entry(el("b", { class: "od-sample" }, events[0].lamport), "Lamport clock"),
     Boolean(events[0]?.vector) &&
-      entry(el("span", { class: "od-sample" }, `(${processes.join(", ")})`), "vector clock"),
+      entry(el("span", { class: "od-sample" }, `(${processes.map(isolated).join(", ")})`), "vector clock"),
     order("selected", "selected"),
     order("concurrent", "concurrent with it"),
     crossing("orphan", "sent after the cut, received before it"),

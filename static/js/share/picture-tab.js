@@ -25,9 +25,9 @@ export function pictureTab(shared) {
   shared.closed.addEventListener("abort", () => drawing.abort());
   /** What the other kinds of picture have instead of the diagram's options. */
   const kinds = { slide: { part: `events=${state.count}` }, run: {}, storyboard: { part: options.part, panels: "" } };
-  /** @type {PictureOptions["kind"]} */
-  let kind = "slide";
   const { drawn, slug } = state.description; // the pictures of a drawn diagram always show all of it
+  /** @type {PictureOptions["kind"]} */
+  let kind = drawn && state.notes.size > 0 ? "storyboard" : "slide";
   const chosen = () => ({ ...options, ...kinds[kind], kind });
   const change = (/** @type {object} */ settings, /** @type {Partial<PictureOptions>} */ changed) => {
     Object.assign(settings, changed);
@@ -85,7 +85,7 @@ export function pictureTab(shared) {
 
   function draw() {
     show(parts, kind === "run" && !drawn);
-    show(ticks, kind === "storyboard");
+    show(ticks, kind === "storyboard" && !drawn);
     drawing.abort();
     drawing = new AbortController();
     void preview.load(withProgress(frame, drawing.signal, (watcher) => files().preview(chosen(), watcher)));

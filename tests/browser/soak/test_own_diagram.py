@@ -10,6 +10,7 @@ from protocols import preset
 from tests.support.browser.lesson import PHONE, begin
 from tests.support.browser.own_diagram import VECTOR, Drawing, labelled, write
 from tests.support.browser.saved_pages import page_of
+from tests.support.browser.share import open_share
 from tests.support.variants import in_long_soak
 
 EXAMPLE = preset("diagram", "example").text
@@ -77,6 +78,28 @@ def test_a_step_scrolls_to_its_events(page):
     rows = "do=request:a:local@1&do=request:a:send:to=b@30&do=deliver:a~b.Note@31"
     link = f"/diagram/?n=2&lamport=0&vector=0&{rows}#note=31:Late&note.start=30&label=b1:x&step=1"
     expect(Drawing(page).open(link).event("c")).to_be_in_viewport()
+
+
+def test_a_changed_link_keeps_its_words_with_one_click_and_its_picture_has_them(page):
+    run = "n=3&do=request:a:send:to=b@1&do=crash:c@3&do=recover:c@4&do=request:b:local@5"
+    words = "title=Twice&note=2:First&note.start=1&note=5:Last&note.start=5"
+    Drawing(page).open(f"/diagram/?{run}#{words}&name=a:אבי&name=b:בני")
+    lefts = page.locator(".od-legend .od-sample", has_text="אבי").evaluate(
+        """(legend) => ["אבי", "בני"].map((name) => {
+            const [range, at] = [new Range(), legend.textContent.indexOf(name)];
+            range.setStart(legend.firstChild, at);
+            range.setEnd(legend.firstChild, at + 1);
+            return range.getBoundingClientRect().left;
+        })"""
+    )
+    assert lefts == sorted(lefts)
+    page.get_by_role("button", name="Add an event…").click()
+    page.get_by_role("textbox", name="Label").press("Enter")
+    page.get_by_role("button", name=re.compile("Keep .* as mine")).click()
+    expect(page).to_have_url(re.compile(re.escape(words)))
+    preview = open_share(page, "Picture").get_by_alt_text("The picture of this run")
+    expect(page.get_by_label("Storyboard")).to_be_checked()
+    expect(preview).to_have_attribute("src", re.compile("Twice.*First.*Last.*restart"))
 
 
 def test_an_incident_is_told_in_steps_without_python(person, accessible):

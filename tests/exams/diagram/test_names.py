@@ -1,6 +1,7 @@
 """Names, labels and crashes of a drawn diagram, in links and in exports."""
 
 import json
+import re
 from xml.etree import ElementTree as ET
 
 import pytest
@@ -52,6 +53,51 @@ def test_a_storyboard_draws_each_step_with_only_its_own_messages():
     assert {"Then <b>", "credit", "crash: OOM", "restart", "empty"} <= set(second)
     assert "credit" not in first
     assert "charge" not in second
+
+
+def texts_in(picture: str) -> list[str]:
+    return [one.text or "" for one in ET.fromstring(picture).findall(".//{*}text")]
+
+
+def test_a_storyboard_ends_with_the_whole_diagram_if_its_steps_leave_an_event_out():
+    def storyboard(start: int) -> list[str]:
+        words = f"note=2:First&note.start=1&note=6:Last&note.start={start}&{Names(TEXTS).fields}"
+        options = pictures.PictureOptions(words=words)
+        return texts_in(pictures.storyboard_svg(protocols.Run(protocols.parse(RUN)), options))
+
+    texts = storyboard(6)
+    assert {"charge", "credit", "crash: OOM", "restart", "empty"} <= set(texts)
+    assert "restart" not in texts[: texts.index("The whole diagram")]
+    assert "The whole diagram" not in storyboard(3)
+
+
+@pytest.mark.parametrize("kind", ["svg", "slide", "text", "mermaid"])
+def test_an_export_has_the_title_and_the_steps_although_an_event_is_selected(kind):
+    words = "title=Twice&note=2:First&note.start=1&note=6:Last&note.start=6"
+    result = FORMATS[kind](
+        protocols.Run(protocols.parse(RUN)), pictures.PictureOptions(words=words)
+    )
+    shown = " ".join(texts_in(result) if kind in ("svg", "slide") else result.split())
+    assert re.search(r"Twice(?!&)", shown)
+    assert re.search(r"Step 1 of 2: a, b and c.*First.*Step 2 of 2: f.*Last", shown)
+
+
+def test_a_slide_says_that_its_steps_do_not_fit():
+    words = "&".join(f"note=6:{number}{'+long' * 110}" for number in range(20))
+    run = protocols.Run(protocols.parse(RUN))
+    slide = pictures.slide_svg(run, pictures.PictureOptions(words=words))
+    assert "The storyboard has all steps." in texts_in(slide)
+    assert max(float(one.get("y")) for one in ET.fromstring(slide).findall(".//{*}text")) < 720
+
+
+def test_names_that_run_from_right_to_left_keep_their_places_in_a_list():
+    first, second = (f"\u2068{name}\u2069" for name in ("אבי", "בני"))
+    options = pictures.PictureOptions(words=Names({"a": "אבי", "b": "בני"}).fields)
+    run = protocols.Run(protocols.parse(f"{RUN}&cut=1-1-0"))
+    assert f"({first}, {second}, C)" in " ".join(texts_in(pictures.svg(run, options)))
+    text = " ".join(pictures.text(run, options).split())
+    assert f"1 of {first}, 1 of {second}, 0 of C" in text
+    assert f"{first} sends to {second}." in text
 
 
 def test_sentences_use_the_names():
