@@ -10,7 +10,7 @@ export function showsFuture({ state, exploring, over, mode }) {
 }
 
 /** @param {Omit<import("./types.js").Parts, "reins">} parts */
-export function createFutureSwitch({ stage: { store, diagram }, place, socket }) {
+export function createFutureSwitch({ stage: { store, diagram, toast }, place, socket }) {
   /** @type {boolean | null} */
   let applied = null;
   let drawing = false;
@@ -33,9 +33,18 @@ export function createFutureSwitch({ stage: { store, diagram }, place, socket })
     drawing = false;
   }
 
+  /** A host has the whole run, and the host's screen may be mirrored. */
+  function hideDuringQuestion() {
+    if (place.over || !isOpen(place.state) || !store.get().spoilers) return;
+    store.set({ spoilers: false });
+    if (place.mode === "host") toast("A question is open: the future stays hidden.");
+  }
+
   store.watch(["spoilers"], ({ spoilers }) => {
     const chosenByHost = !drawing && place.mode === "host" && !place.idle && place.state && !place.over;
     if (chosenByHost && !isOpen(place.state)) socket.command({ future: spoilers });
+    // The store must first tell all its watchers.
+    if (spoilers) queueMicrotask(hideDuringQuestion);
   });
   store.watch(["watchEnd"], () => applied !== null && draw());
   return { draw };

@@ -53,6 +53,9 @@ def test_a_class_votes_twice_and_the_teacher_saves_the_results(profile, accessib
     host.page.keyboard.press("ArrowRight")
     expect(host.page.locator("#toasts")).to_contain_text("A question is open")
     at(screen, 9)
+    host.page.keyboard.press("s")  # the teacher's screen may be mirrored
+    expect(host.page.locator("#diagram")).to_have_attribute("data-spoilers", "hidden")
+    expect(host.page.locator("#toasts")).to_contain_text("the future stays hidden")
 
     press(lesson, "Close the vote and discuss")
     for stage in (early, late, screen):
