@@ -145,7 +145,7 @@ function hostHands(place, hands) {
 /** @param {Place} place @param {string} why no step can be shown just now @param {Hands} hands */
 function stepsHands({ myWords = "none", state }, why, hands) {
   const look = { class: SMALL, "data-key": "steps" };
-  if (myWords === "none") return [];
+  if (myWords === "none" || state?.lesson) return [];
   if (myWords === "showing") return [button({ ...look, title: "Students keep only what they have seen" }, hands.hideSteps, "Hide my steps")];
   const reason = why || (state && state.curtain !== null ? "What comes next is hidden just now" : "");
   const title = reason || "Stores your title and steps with the class. Students get each step when you reach it";

@@ -10,7 +10,11 @@ import { openModal } from "../ui/modal.js";
 
 /** @param {import("../store.js").State} state @param {string} origin
  * @param {import("../ui/toast.js").Toast} toast */
-export async function startClass({ scenario, until, trace, count, description, title, notes }, origin, toast) {
+export async function startClass(state, origin, toast) {
+  const { scenario, until, trace, description, title, notes } = state;
+  // An author stands at the step that was written last, but the class begins with the first.
+  const steps = notes.size > 0 ? (await import("../watch/own-steps.js")).ownStepsOf(state) : [];
+  const count = steps.some((step) => step.count === state.count) ? steps[0].count : state.count;
   const start = trace.header?.live ? count : countAtStart(trace.events, count, presetTick(description, scenario));
   const words = writeNotes({ title, notes });
   await startClassAt({ scenario: joinUntil({ scenario, until }), count: start, words }, origin, toast);

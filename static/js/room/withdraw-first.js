@@ -10,15 +10,16 @@ export const WITHDRAWING = {
   stay: "Keep the question open",
 };
 
-/** Sends a command that an open question forbids. If another question has opened by then, the server refuses it.
+/** Sends commands that an open question forbids. If another question has opened by then, the server refuses them.
  * @param {Pick<import("./types.js").Parts, "place" | "socket">} parts
- * @param {import("../connection/reconnecting-socket.js").What} command
+ * @param {import("../connection/reconnecting-socket.js").What[]} commands
  * @param {string} action the end of the sentence “Withdraw the question and …?” */
-export function withdrawFirst({ place: { state }, socket }, command, action) {
+export function withdrawFirst({ place: { state }, socket }, commands, action) {
+  const send = () => commands.forEach((command) => socket.command(command));
   const question = isOpen(state) && state?.question;
-  if (!question) return void socket.command(command);
+  if (!question) return send();
   confirmThen({ ...WITHDRAWING, title: `Withdraw the question and ${action}?` }, () => {
     socket.command({ phase: { question: question.number, to: "done" } });
-    socket.command(command);
+    send();
   });
 }

@@ -14,7 +14,7 @@ import { button, el, fill, set, setText, show } from "../../ui/dom.js";
  * @param {HTMLElement} countdown its control */
 export function createHostControls({ stage, place, socket }, currentPage, countdown) {
   const back = button({ class: "button" },
-    () => withdrawFirst({ place, socket }, { step: (place.state?.lesson?.step ?? 0) - 1 }, "go back"), "Back");
+    () => withdrawFirst({ place, socket }, [{ step: (place.state?.lesson?.step ?? 0) - 1 }], "go back"), "Back");
   const next = el("button", { type: "button", class: "button button-main", id: "lesson-next" });
   const solved = el("p", { class: "question-count", role: "status" });
   const [hint, notes, runs] = [el("span"), el("div"), el("div")];

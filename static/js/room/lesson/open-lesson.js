@@ -32,7 +32,9 @@ export function createLessonOpener({ stage, place, socket }, fragment) {
       const { key } = await post(`/room/${place.code}/lesson`, content, { "Parley-Seat": place.me?.token ?? "" });
       dialog?.close();
       // The lesson that is open already keeps its place.
-      if (key !== place.state?.lesson?.key) withdrawFirst({ place, socket }, { lesson: key }, "open the tour");
+      if (key === place.state?.lesson?.key) return;
+      const hideOwnSteps = place.state?.own_steps ? [{ own_steps: "" }] : [];
+      withdrawFirst({ place, socket }, [...hideOwnSteps, { lesson: key }], "open the tour");
     } catch (error) {
       showProblem("This tour cannot be opened", ...problemsOf(error).map(withLine));
     } finally {
@@ -81,7 +83,7 @@ export function createLessonOpener({ stage, place, socket }, fragment) {
    * @param {string} action as `withdrawFirst` takes it */
   const commandButton = (label, command, action, look = "button button-small") => button({ class: look }, () => {
     dialog?.close();
-    withdrawFirst({ place, socket }, command, action);
+    withdrawFirst({ place, socket }, [command], action);
   }, label);
 
   /** Does nothing until the host has a seat, and nothing a second time. */

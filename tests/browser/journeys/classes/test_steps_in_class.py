@@ -174,3 +174,31 @@ def test_two_teachers_lead_a_class_through_steps_of_their_own(profile):
     for stage in (host, phone):
         expect(card(stage)).to_be_hidden()
     expect(title).to_have_count(0)
+
+
+@pytest.mark.soak
+def test_a_class_begins_at_the_first_own_step_and_a_tour_hides_the_steps(profile):
+    run = "/two-generals/?r=4"
+    teacher = profile(viewport=LAPTOP, **STILL).new_page()
+    words = "title=My+title&note=4:One&note.start=0&note=7:Two&note=10:Three"
+    host = Stage(teacher).open(f"{run}#{words}&step=1")
+    expect(card(host)).to_contain_text("Step 1 of 3")
+    first = int(host.scrubber.input_value())
+    for number in (2, 3):
+        press(host, "Next")
+        expect(card(host)).to_contain_text(f"Step {number} of 3")
+    start_class(teacher)
+    phone = Class(profile, host, teacher.url.split("/")[-2]).phone(**STILL)
+    at(phone, first)
+
+    press(host, "Show my steps")
+    title = phone.page.get_by_text("My title").filter(visible=True)
+    expect(title).to_have_count(1)
+    press(host, "Tour")
+    tour = f"# A tour\n\n## The same run\n\n[Look.]({run}#e={first})\n".encode()
+    file = {"name": "tour.md", "mimeType": "text/markdown", "buffer": tour}
+    teacher.get_by_label("Tour file").set_input_files(file)
+    press(host, "Start the tour")
+    expect(phone.page.locator("#lesson-title")).to_have_text("The same run")
+    expect(teacher.get_by_role("button", name="my steps")).to_have_count(0)
+    expect(title).to_have_count(0)
