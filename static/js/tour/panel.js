@@ -182,7 +182,7 @@ function helpParts({ step: { task, exercise, hints }, attempt, offersButton, not
 /** @param {StepView} view @param {Actions} actions */
 function hintButton({ step, attempt: { done, solutionShown, hints } }, { hint }) {
   if (done || solutionShown > 0 || hints >= step.hints.length) return false;
-  return button({ class: "button", "data-key": `hint ${hints}` }, hint, hints ? "Another hint" : "Show a hint");
+  return button({ class: "button tour-hint", "data-key": `hint ${hints}` }, hint, hints ? "Another hint" : "Show a hint");
 }
 
 function focusNodes() {

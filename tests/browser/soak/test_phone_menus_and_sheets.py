@@ -97,6 +97,52 @@ def test_a_tap_on_more_options_shows_them_and_chooses_none(person):
     expect(page.locator("#tour-reply")).to_be_empty()
 
 
+def test_the_sites_navigation_has_one_row(person):
+    page = phone(person)
+    page.goto("/learn/")
+    links = page.get_by_role("navigation", name="Site").get_by_role("link").all()
+    assert len({link.bounding_box()["y"] for link in links}) == 1
+
+
+def test_a_scenarios_text_ends_with_a_whole_line(person):
+    text = opened(phone(person), "/two-phase-commit/?do=crash:c@2").locator("#scenario-text")
+    expect(text).to_contain_text("keep their locks")
+    lines = text.evaluate("one => one.clientHeight / parseFloat(getComputedStyle(one).lineHeight)")
+    assert lines == pytest.approx(round(lines), abs=0.1)
+
+
+def test_a_steps_ticks_stay_on_one_line(person):
+    page = opened(phone(person), "/two-generals/?r=4#title=Title&note=1:One&step=1")
+    expect(page.locator(".watch-place")).to_contain_text("ticks 0–1")
+    breaks = """(place) => [...Array(200).keys()].some((more) => {
+      place.style.inlineSize = `${100 + more}px`;
+      const texts = document.createTreeWalker(place, NodeFilter.SHOW_TEXT);
+      while (!texts.nextNode().data.includes("0–1"));
+      const [range, start] = [new Range(), texts.currentNode.data.indexOf("0–1")];
+      range.setStart(texts.currentNode, start);
+      range.setEnd(texts.currentNode, start + 3);
+      return range.getClientRects().length > 1;
+    })"""
+    assert not page.locator(".watch-place").evaluate(breaks)
+
+
+def test_a_task_of_a_tour_shows_its_text_its_hint_and_room_for_the_diagram(person):
+    page = opened(phone(person), "/learn/two-generals/3")
+    hint = page.get_by_role("button", name="Show a hint")
+    for part in (page.locator("#tour-text"), hint, page.locator("#tour-next")):
+        expect(part).to_be_in_viewport(ratio=WHOLE)
+    heads, dock = (page.locator(one).first.bounding_box() for one in (".dg-node", ".view-dock"))
+    assert dock["y"] - heads["y"] - heads["height"] > 0.3 * 640
+    tap(page, hint)
+    expect(page.get_by_text("If both generals hold back")).to_be_in_viewport()
+
+
+def test_a_shared_link_shows_its_first_fault_above_the_buttons(person):
+    page = opened(phone(person), "/two-phase-commit/?do=crash:c@3&do=crash:p1@2#e=30")
+    fault = page.locator("#watch-card .account-lines > li").first.bounding_box()
+    assert fault["y"] + fault["height"] <= page.locator(".watch-buttons").bounding_box()["y"]
+
+
 def test_a_challenge_shows_its_goal_and_offers_only_what_it_allows(person):
     page = opened(phone(person), SPLIT_VOTE)
     tap(page, "#sheet-close")
