@@ -15,7 +15,9 @@ export const WITHDRAWING = {
  * @param {import("../connection/reconnecting-socket.js").What[]} commands
  * @param {string} action the end of the sentence “Withdraw the question and …?” */
 export function withdrawFirst({ place: { state }, socket }, commands, action) {
-  const send = () => commands.forEach((command) => socket.command(command));
+  const send = () => {
+    for (const command of commands) socket.command(command);
+  };
   const question = isOpen(state) && state?.question;
   if (!question) return send();
   confirmThen({ ...WITHDRAWING, title: `Withdraw the question and ${action}?` }, () => {
