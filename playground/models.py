@@ -15,7 +15,8 @@ class Room(models.Model):
     """One classroom. Who is host is known by hashes of secrets; the secrets stand in links.
 
     Handing over voids `host_hash`, never `creator_hash`: so who created the room can take the role
-    back. Empty: an earlier version has voided it.
+    back. Empty: an earlier version has voided it. `cohost_hash` is empty from the removal of the
+    co-hosts until the creator asks for their new link.
     """
 
     code = models.CharField(max_length=8, unique=True)

@@ -1729,7 +1729,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * found the scenario. `future`: followers see the events after the playhead faintly. `map`: they
  * see the map instead of the diagram. `rules`: a game is about to start, and its rules are shown.
  * `held`: the curtain is at the host's faults. `holds`: the host wants that after each fault.
- * `own_steps`: while the class has their run, they replace its captions.
+ * `own_steps`: while the class has their run, they replace its captions. `revoked`: the revision
+ * that last voided secret links; the projector's link is always among them.
  *
  * @typedef {object} RoomState
  * @property {string} scenario
@@ -1755,6 +1756,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {RoomHold|null} held
  * @property {boolean} holds
  * @property {ShownSteps|null} own_steps
+ * @property {number} revoked
  */
 
 /**
@@ -1935,7 +1937,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  *
  * Without a `state` you have it already: the changes since your revision follow. `written`: the
  * `at` of the change `revision`. `restored`: the room lacks changes that you have, so drop your
- * state and the commands that you made in it.
+ * state and the commands that you made in it. `secret`: the valid one of your secrets, if any.
  *
  * @typedef {object} RoomWelcome
  * @property {string} id
@@ -1952,6 +1954,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {boolean} creator
  * @property {number} written
  * @property {boolean} restored
+ * @property {string} secret
  * @property {string} [projector]
  * @property {string} [host_pass]
  * @property {RoomState} [state]
@@ -1983,21 +1986,22 @@ export const CLOSE_CODES = /** @type {const} */ ({
  */
 
 /**
- * The new secret that was asked for; the old one is void.
+ * The secret that was asked for. Hosts get the projector's new one unasked, without an id.
  *
  * @typedef {object} RoomLink
  * @property {string} id
- * @property {"host"|"cohost"} kind
+ * @property {"host"|"cohost"|"projector"} kind
  * @property {string} secret
  */
 
 /**
- * A seat, as hosts see it.
+ * A seat, as hosts see it. `has_led`: it was made host, so it knows the projector's link.
  *
  * @typedef {object} RoomPerson
  * @property {number} seat
  * @property {string} name
  * @property {"host"|"cohost"|"viewer"|"screen"} role
+ * @property {boolean} has_led
  */
 
 /**

@@ -39,9 +39,11 @@ const STEPS = {
   own_steps: ({ playhead }, { body }) => ({
     own_steps: body.shown, playhead: playheadOf({ ...playhead, caption: 0 }, playhead.at),
   }),
-  unseat: ({ removed }, { body }) => ({
-    removed: [...new Set([...removed, body.seat])].sort((a, b) => a - b),
+  unseat: ({ removed }, { body, revision }) => ({
+    removed: [...new Set(removed.concat(body.seat ?? [], body.seats ?? []))].sort((a, b) => a - b),
+    ...(body.links && { revoked: revision }),
   }),
+  revoke: (state, change) => STEPS.unseat(state, change),
   handover: ({ kinds }, { actor, body, revision }) => ({
     handed: revision,
     kinds: body.hosts ? onlyHosts(body.hosts)

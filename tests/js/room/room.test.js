@@ -33,6 +33,8 @@ test("a room is the fold of its changes", () => {
     found: false, gathered: 4, locked: true, removed: [9], handed: 7, kinds: { 1: "cohost", 3: "host" },
   });
   assert.equal(foldRoom(state, change(9, "close")).closed, true);
+  const revoked = foldRoom(state, change(9, "revoke", { links: ["cohost", "screen"], seats: [2, 10] }));
+  assert.deepEqual([revoked.removed, revoked.revoked], [[2, 9, 10], 9]);
   const back = foldRoom(state, change(9, "handover", { seat: 1, hosts: [1, 5] }));
   assert.deepEqual([back.handed, back.kinds], [9, { 1: "host", 5: "host" }]);
 });

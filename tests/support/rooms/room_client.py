@@ -262,7 +262,8 @@ async def answer_from(wire: ClientConnection) -> dict[str, Any]:
     """The next frame that answers something."""
     while True:
         frame = json.loads(await asyncio.wait_for(wire.recv(), PATIENCE_S))
-        if not {"changes", "role", "resync", "crowd", "trace"} & set(frame):
+        is_news = frame.get("link", {}).get("kind") == "projector"
+        if not is_news and not {"changes", "role", "resync", "crowd", "trace"} & set(frame):
             return frame
 
 

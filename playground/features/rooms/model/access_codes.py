@@ -47,11 +47,24 @@ def new_secret() -> str:
     return secrets.token_urlsafe(16)
 
 
-def projector_secret(room: int, epoch: int) -> str:
+def projector_secret(room: int, epoch: int, revoked: int) -> str:
     """128 bits that open only this room's projector view. They are derived from the server's secret
-    key, so every host can be given the same link although no secret is stored.
+    key, so every host can be given the same link although no secret is stored. `revoked`: the
+    revision that voided the link before this one; 0 is none.
     """
-    return salted_hmac("parley.projector", f"{room}:{epoch}", algorithm="sha256").hexdigest()[:32]
+    about = f"{room}:{epoch}:{revoked}" if revoked else f"{room}:{epoch}"
+    return _derived("parley.projector", about)
+
+
+def cohost_secret(creator_hash: str, revoked: int) -> str:
+    """The secret of the co-hosts' link. It is derived like the projector's, so that each device of
+    the creator gives out the same link.
+    """
+    return _derived("parley.cohost", f"{creator_hash}:{revoked}")
+
+
+def _derived(purpose: str, about: str) -> str:
+    return salted_hmac(purpose, about, algorithm="sha256").hexdigest()[:32]
 
 
 def new_epoch() -> int:

@@ -74,7 +74,8 @@ class RoomJoin(Struct, forbid_unknown_fields=True, frozen=True):
     that revision's change; a restored database may have another change there. `run`: the events
     that it has. `screen`: send only what a projector shows, even to a host's seat. The
     projector's secret implies it; the projector links of earlier releases have a co-host's secret.
-    `present`: the server may skip the far past of a live run; see WireEvent.
+    `present`: the server may skip the far past of a live run; see WireEvent. `spare`: the
+    browser's other secrets for this room. The one with the most rights counts.
     """
 
     code: Code
@@ -86,6 +87,7 @@ class RoomJoin(Struct, forbid_unknown_fields=True, frozen=True):
     run: Opening | UnsetType = UNSET
     screen: bool = False
     present: bool = False
+    spare: Annotated[list[Secret], Meta(max_length=8)] = []
 
 
 class PlayheadSet(Struct, forbid_unknown_fields=True, frozen=True):
@@ -138,6 +140,10 @@ class RoomCommand(Struct, forbid_unknown_fields=True, frozen=True):
     halts at the host's faults. `offer`: ask whether the host's run can be played as a game.
     `own_steps`: show the uploaded steps with this key; if empty, show none any more.
 
+    `revoke`: void the links of co-hosts and projectors, and remove the seats that were taken with
+    them. `relink` "host": also void the creator's link, remove the creator's other seats, and ask
+    for the new secret. `relink` "cohost": ask for the secret of the co-hosts' link.
+
     `seen` needs no id and gets no answer: it acknowledges the changes up to this revision, and so
     many `frames` of the run. `explore` names the scenario that a viewer looks at alone; `follow`
     ends that. `resend`: send the run again from its first event, whole or as to a newcomer.
@@ -187,6 +193,7 @@ class RoomCommand(Struct, forbid_unknown_fields=True, frozen=True):
     close: bool | UnsetType = UNSET
     delete: bool | UnsetType = UNSET
     relink: Literal["host", "cohost"] | UnsetType = UNSET
+    revoke: bool | UnsetType = UNSET
     offer: bool | UnsetType = UNSET
     play: RoomPlay | UnsetType = UNSET
     cast: RoomCast | UnsetType = UNSET
@@ -218,7 +225,7 @@ class RoomWelcome(Struct, frozen=True):
 
     Without a `state` you have it already: the changes since your revision follow. `written`: the
     `at` of the change `revision`. `restored`: the room lacks changes that you have, so drop your
-    state and the commands that you made in it.
+    state and the commands that you made in it. `secret`: the valid one of your secrets, if any.
     """
 
     id: str
@@ -235,6 +242,7 @@ class RoomWelcome(Struct, frozen=True):
     creator: bool
     written: int
     restored: bool
+    secret: str
     projector: str | UnsetType = UNSET
     host_pass: str | UnsetType = UNSET
     state: RoomState | UnsetType = UNSET
@@ -263,19 +271,20 @@ class RoomRole(Struct, frozen=True):
 
 
 class RoomLink(Struct, frozen=True):
-    """The new secret that was asked for; the old one is void."""
+    """The secret that was asked for. Hosts get the projector's new one unasked, without an id."""
 
     id: str
-    kind: Literal["host", "cohost"]
+    kind: Literal["host", "cohost", "projector"]
     secret: str
 
 
 class RoomPerson(Struct, frozen=True):
-    """A seat, as hosts see it."""
+    """A seat, as hosts see it. `has_led`: it was made host, so it knows the projector's link."""
 
     seat: int
     name: str
     role: Kind
+    has_led: bool = False
 
 
 class RoomPeople(Struct, frozen=True):

@@ -57,6 +57,7 @@ ALLOWED: Final[dict[str, frozenset[Power]]] = {
     "handover": HOST,
     "takeback": CREATOR,
     "relink": CREATOR,
+    "revoke": CREATOR,
     "close": CREATOR,
     "delete": CREATOR,
     "act": PEOPLE,

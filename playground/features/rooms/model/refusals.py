@@ -38,6 +38,7 @@ class ServerFull(Exception):
 
 
 REMOVED: Final = NotAllowed("The teacher removed you from this class.")
+VOID_LINK: Final = NotAllowed("This link is no longer valid.", "Ask the teacher for the new one.")
 
 
 def no_room() -> NoRoom:

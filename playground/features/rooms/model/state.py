@@ -102,7 +102,8 @@ class RoomState(Struct, frozen=True):
     found the scenario. `future`: followers see the events after the playhead faintly. `map`: they
     see the map instead of the diagram. `rules`: a game is about to start, and its rules are shown.
     `held`: the curtain is at the host's faults. `holds`: the host wants that after each fault.
-    `own_steps`: while the class has their run, they replace its captions.
+    `own_steps`: while the class has their run, they replace its captions. `revoked`: the revision
+    that last voided secret links; the projector's link is always among them.
     """
 
     scenario: str
@@ -128,6 +129,7 @@ class RoomState(Struct, frozen=True):
     held: RoomHold | None = None
     holds: bool = True
     own_steps: ShownSteps | None = None
+    revoked: int = 0
 
     def kind_of(self, seat: Seated) -> Kind:
         """What this seat is by now. A host's seat becomes co-host after a hand-over."""
@@ -206,7 +208,16 @@ def _own_steps(state: RoomState, change: RoomChange) -> dict[str, Any]:
 
 
 def _unseat(state: RoomState, change: RoomChange) -> dict[str, Any]:
-    return {"removed": sorted({*state.removed, int(change.body["seat"])})}
+    removed = sorted({*state.removed, *removed_by(change.body)})
+    return {
+        "removed": removed,
+        "revoked": change.revision if "links" in change.body else state.revoked,
+    }
+
+
+def removed_by(body: dict[str, Any]) -> list[int]:
+    """The `seat` that an `unseat` names, and the `seats` that were taken with voided `links`."""
+    return ([body["seat"]] if "seat" in body else []) + list(body.get("seats", []))
 
 
 def _handover(state: RoomState, change: RoomChange) -> dict[str, Any]:
@@ -305,6 +316,7 @@ _steps = {
     "countdown": _countdown,
     "own_steps": _own_steps,
     "unseat": _unseat,
+    "revoke": _unseat,
     "handover": _handover,
     "close": _close,
     "ask": _ask,

@@ -8,12 +8,12 @@ from typing import Final, Literal
 
 from msgspec import UNSET
 
-from playground.features.rooms.live.change_log import append
+from playground.features.rooms.live.change_log import append, append_due
 from playground.features.rooms.live.hub import Hub
 from playground.features.rooms.live.live_room import LiveRoom, Waker
 from playground.features.rooms.model import room_limits
 from playground.features.rooms.model.access_codes import projector_secret
-from playground.features.rooms.model.commands import ABOUT_A_SEAT, CHANGING, Request
+from playground.features.rooms.model.commands import ABOUT_A_SEAT, CHANGING, Decision, Request
 from playground.features.rooms.model.frames import (
     LIMITS,
     RoomCommand,
@@ -31,7 +31,7 @@ from playground.features.rooms.model.game.player_view import view_of_game
 from playground.features.rooms.model.game.start_and_end import run_to_play
 from playground.features.rooms.model.game.state import GameState
 from playground.features.rooms.model.permissions import HOSTS, check_powers
-from playground.features.rooms.model.refusals import REMOVED
+from playground.features.rooms.model.refusals import REMOVED, NotAllowed
 from playground.features.rooms.model.state import Kind
 from playground.features.rooms.session import lesson_requests, poll_requests
 from playground.features.rooms.session.change_subscription import ChangeSubscription
@@ -50,13 +50,14 @@ from playground.runs.simulator.simulation_thread import perform_on
 from playground.runs.wire.frames import WIRE_VERSION, Ack
 from protocols import errors, parse
 
-SELDOM: Final = frozenset({"explore", "follow", "questions", "solve", "extend"})
+SELDOM: Final = frozenset({"explore", "follow", "questions", "solve", "extend", "relink", "revoke"})
 """commands that need much work or are told to hosts: a member may send one of them a second"""
 NO_SEAT: Final = 0
 """seats count from 1, so this one has no player's card in a game"""
 CURTAINED: Final = errors.NotEnabled(
     "What comes next is hidden just now.", "You may explore once it is shown."
 )
+NOT_THE_CREATOR: Final = NotAllowed("Only the person who created the class can remove co-teachers.")
 
 
 class Member:
@@ -70,6 +71,8 @@ class Member:
         self.seat = seating.place.seat
         self.name = seating.place.name
         self.token = seating.token
+        self.secret = seating.secret
+        self.revoked = room.state.revoked  # of the projector's link that the client was told last
         self.role = self.kind
         self.changes = ChangeSubscription(room.state.revision, monotonic())
         self.own = ""  # the scenario that is explored, since that revision
@@ -138,9 +141,10 @@ class Member:
                 now=milliseconds(),
                 limits=LIMITS,
                 creator=self.seat.creator,
+                secret=self.secret,
                 written=self.room.written[-1],
                 restored=bool(join.epoch) and not same_past,
-                projector=projector_secret(row.id, row.epoch) if self.on_host_page else UNSET,
+                projector=self._projector_secret() if self.on_host_page else UNSET,
                 host_pass=new_pass() if self.on_host_page else UNSET,
                 state=UNSET if resumes else state,
             )
@@ -167,8 +171,8 @@ class Member:
                 return await self._people(command)
             case "offer":
                 return await self._offer(command)
-            case "relink":
-                return await self._relink(command)
+            case "relink" | "revoke":
+                return await self._about_links(command)
             case "delete":
                 return await self._delete(command)
         assert name in CHANGING
@@ -200,7 +204,18 @@ class Member:
             self.told = frame = crowd
         if frame is None and self.role != "viewer" and self.polled is not self.room.poll_text:
             self.polled = frame = self.room.poll_text
-        return frame or self._game() or self._run()
+        return frame or self._projector_link() or self._game() or self._run()
+
+    def _projector_secret(self) -> str:
+        return projector_secret(self.room.row.id, self.room.row.epoch, self.revoked)
+
+    def _projector_link(self) -> str | None:
+        """The projector's new secret, for a host who has stayed."""
+        state = self.room.state
+        if self.revoked == state.revoked or not self.on_host_page or self.number in state.removed:
+            return None
+        self.revoked = state.revoked
+        return write(link=RoomLink("", "projector", self._projector_secret()))
 
     def _steps(self) -> str | None:
         """What this seat may know by now of the run's captions, or of the teacher's own steps."""
@@ -294,6 +309,8 @@ class Member:
             number = int(getattr(command, name))
             place = await self.hub.database.run(store.seat, self.room.row.id, number)
             other = place.seat if place else None
+        if name == "unseat" and other and other.kind == "cohost" and not self.seat.creator:
+            raise NOT_THE_CREATOR  # only the creator can renew the link that this voids
         creators: tuple[int, ...] = ()
         if name == "takeback":
             creators = await self.hub.database.run(store.creators, self.room.row.id)
@@ -304,10 +321,25 @@ class Member:
         asked = asked._replace(now_ms=milliseconds(), events_sent=self.run.has, steps=steps)
         return await append(self.hub, self.room, asked)
 
-    async def _relink(self, command: RoomCommand) -> str:
+    async def _about_links(self, command: RoomCommand) -> str:
+        if command.relink is UNSET:
+            await self._revoke(command, "cohost")
+            return write(ack=Ack(command.id, self.room.state.revision))
         kind: Literal["host", "cohost"] = "host" if command.relink == "host" else "cohost"
-        secret = await self.hub.database.run(store.relink, self.room.row.id, kind)
+        if kind == "host":
+            await self._revoke(command, kind)
+        secret = await self.hub.database.run(store.relink, self.room.row.id, kind, self.number)
         return write(link=RoomLink(command.id, kind, secret))
+
+    async def _revoke(self, command: RoomCommand, link: Kind) -> None:
+        """This works in a closed room and with a full log too, because the results outlive both."""
+
+        def decided() -> Decision:
+            if self.number in self.room.state.removed:
+                raise REMOVED
+            return Decision("revoke", {"link": link, "stays": self.number})
+
+        await append_due(self.hub, self.room, f"{self.number}:{command.id}", decided)
 
     async def _delete(self, command: RoomCommand) -> str:
         await self.hub.database.run(store.delete, self.room.row.id)

@@ -9,8 +9,8 @@ from playground.features.rooms.model import access_codes
 from playground.features.rooms.model.frames import RoomJoin
 from playground.features.rooms.model.refusals import (
     REMOVED,
+    VOID_LINK,
     Locked,
-    NotAllowed,
     ServerFull,
     no_room,
 )
@@ -21,10 +21,13 @@ from playground.infrastructure.database.database_threads import Database
 
 
 class TakenSeat(NamedTuple):
-    """A seat, and the token with which a browser gets the same seat again."""
+    """A seat, and the token with which a browser gets the same seat again. `secret`: the valid
+    one of the browser's secrets, if any.
+    """
 
     place: StoredSeat
     token: str
+    secret: str = ""
 
 
 async def take_seat(
@@ -32,7 +35,7 @@ async def take_seat(
 ) -> TakenSeat:
     """The seat of the client's token, or a new one. Raises errors.Refused or ServerFull."""
     place = await seat_of_token(database, room, join.token)
-    power = await _power(database, room, join.secret, place)
+    power, secret = await _power(database, room, join, place)
     if hosts_only and not power and not (place and room.state.kind_of(place.seat) != "viewer"):
         raise ServerFull
     if place and _suits(room.state, place.seat, power):
@@ -40,44 +43,50 @@ async def take_seat(
             raise REMOVED
         if room.state.closed and room.state.kind_of(place.seat) == "viewer":
             raise no_room()
-        return TakenSeat(place, join.token)
+        return TakenSeat(place, join.token, secret)
     if room.state.closed and not power:
         raise no_room()
     if room.state.locked and not power:
         raise Locked("The teacher has locked this class.", "Ask the teacher to let you in.")
     about = (room.row, power or "viewer", room.state.revision)
-    return TakenSeat(*await database.run(store.take_seat, *about))
+    place, token = await database.run(store.take_seat, *about)
+    # A removal since the first look has missed this seat, so nobody may get its token.
+    if power and (await _power(database, room, join, None))[0] != power:
+        raise VOID_LINK
+    return TakenSeat(place, token, secret)
 
 
 def _suits(state: RoomState, seat: Seated, power: Power | None) -> bool:
-    """Whether the seat has the rights of the secret link that was used. The person who created the
-    room is never kept out because somebody removed their seat.
+    """Whether the seat has the rights of the secret link that was used. A valid link replaces a
+    removed seat: a removal has voided the links that it was meant to take away.
     """
-    if power == "creator":
-        return seat.creator and seat.number not in state.removed
-    return power is None or power == state.kind_of(seat)
+    if power is None:
+        return True
+    if seat.number in state.removed:
+        return False
+    return seat.creator if power == "creator" else power == state.kind_of(seat)
 
 
 async def _power(
-    database: Database, room: LiveRoom, secret: str, place: StoredSeat | None
-) -> Power | None:
-    """The rights that a secret link gives. A wrong secret is refused. An earlier version voided the
-    creator's secret at a hand-over; then the seat shows whose secret it is.
+    database: Database, room: LiveRoom, join: RoomJoin, place: StoredSeat | None
+) -> tuple[Power | None, str]:
+    """The most rights that one of the secrets gives, and that secret. If all are wrong, only the
+    creator's seat gets in: its page may have missed the answer that had its new secret.
     """
-    if not secret:
-        return None
-    projector = access_codes.projector_secret(room.row.id, room.row.epoch)
-    if access_codes.matches(secret, access_codes.hashed(projector)):
-        return "screen"
+    if not join.secret:
+        return None, ""
     kept = await database.run(store.hashes, room.row.id)
-    powers: tuple[Power, ...] = ("creator", "host", "cohost")
-    for power in powers:
-        if access_codes.matches(secret, kept.get(power, "")):
-            return power
-    if place and place.seat.creator and not kept.get("creator"):
-        await database.run(store.record_creator, room.row.id, secret)
-        return "creator"
-    raise NotAllowed("This link for teachers is no longer valid.", "Ask for a new one.")
+    for power, hashed in kept.items():
+        for secret in (join.secret, *join.spare):
+            if access_codes.matches(secret, hashed):
+                return power, secret
+    if place and place.seat.creator:
+        if not kept.get("creator"):  # an earlier version voided the secret at a hand-over
+            await database.run(store.record_creator, room.row.id, join.secret)
+            return "creator", join.secret
+        if place.seat.number not in room.state.removed:
+            return None, ""
+    raise VOID_LINK
 
 
 async def seat_of_token(database: Database, room: LiveRoom, token: str) -> StoredSeat | None:

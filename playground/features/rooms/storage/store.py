@@ -12,7 +12,7 @@ from contextlib import suppress
 from enum import Enum
 from functools import reduce
 from operator import or_
-from typing import NamedTuple, cast
+from typing import Any, Final, Literal, NamedTuple, cast
 
 from django.db import IntegrityError, transaction
 from django.db.models import F, OuterRef, Q, Subquery
@@ -21,10 +21,21 @@ from playground.features.rooms.model import access_codes, room_limits
 from playground.features.rooms.model.commands import Decision
 from playground.features.rooms.model.frames import RoomPerson
 from playground.features.rooms.model.pseudonyms import pseudonym
-from playground.features.rooms.model.refusals import Full, no_room
-from playground.features.rooms.model.state import Kind, Power, RoomChange, RoomState, Seated
+from playground.features.rooms.model.refusals import REMOVED, Full, no_room
+from playground.features.rooms.model.state import (
+    Kind,
+    Power,
+    RoomChange,
+    RoomState,
+    Seated,
+    removed_by,
+)
 from playground.features.rooms.storage import votes
 from playground.models import Change, Crowd, Lesson, Poll, Room, Seat, Solution, StepList, Vote
+
+LINKS: Final = ("host", "cohost", "screen")
+"""The secret links, named by the kind of seat that they give. A person with one of them can learn
+the later ones, so these are voided with it."""
 
 
 class RoomRow(NamedTuple):
@@ -77,7 +88,8 @@ def create(scenario: str) -> NewRoom:
     """Create a room. If its random code is in use, which hardly ever happens, try another."""
     if Room.objects.count() >= room_limits.rooms_max:
         raise Full("There are too many classes on this server.", "Come back later.")
-    host, cohost, now = access_codes.new_secret(), access_codes.new_secret(), int(time.time())
+    host, now = access_codes.new_secret(), int(time.time())
+    cohost = access_codes.cohost_secret(access_codes.hashed(host), 0)
     while True:
         about = {
             "code": access_codes.new_code(),
@@ -115,6 +127,7 @@ def insert(room: int, revision: int, change_id: str, actor: int, decided: Decisi
             decided = votes.withhold_answer(room, revision, decided)
             if decided.kind == "handover":
                 _hand_over(room, to_creator="hosts" in decided.body)
+            decided = _revoke(room, decided)
             body = json.dumps(decided.body, separators=(",", ":"), ensure_ascii=False)
             change = Change(room_id=room, kind=decided.kind, body=body, **about)
             change.save(force_insert=True)
@@ -130,6 +143,54 @@ def _hand_over(room: int, *, to_creator: bool) -> None:
     the host's rights, or the co-host's while somebody else is host.
     """
     Room.objects.filter(id=room).update(host_hash=F("creator_hash") if to_creator else "")
+
+
+def _revoke(room: int, decided: Decision) -> Decision:
+    """Void the links that this change takes away; the change with these links and their seats.
+
+    Nothing tells which of a link's seats belong to one person, so all of them are removed.
+    """
+    if decided.kind not in ("unseat", "revoke"):
+        return decided
+    link = decided.body.get("link") or _link_known_to(room, decided.body["seat"])
+    if link is None:
+        return decided
+    links = LINKS[LINKS.index(link) :]
+    # This locks the room's row, so `take_seat` adds no seat until the links are void.
+    Room.objects.filter(id=room).update(cohost_hash="" if "cohost" in links else F("cohost_hash"))
+    if "host" in links:
+        _new_creator_secret(room)
+    stay = [decided.body.get("stays", 0), *removed_seats(room)]
+    seats = Seat.objects.filter(room_id=room, kind__in=links).exclude(number__in=stay)
+    numbers = sorted(seats.values_list("number", flat=True))
+    return Decision(decided.kind, decided.body | {"links": list(links), "seats": numbers})
+
+
+def _link_known_to(room: int, number: int) -> Kind | None:
+    """The link that lets the person in this seat return after a removal, if there is one."""
+    place = seat(room, number)
+    if place is None or place.seat.creator:
+        return None
+    if place.seat.kind == "viewer":
+        return "screen" if number in _heirs(room) else None
+    return "screen" if place.seat.kind == "screen" else "cohost"
+
+
+def _last_revoked(room: int, link: Kind) -> int:
+    """The revision that last voided this link; 0 is none."""
+    found = _removals(room)
+    return max((at for at, body in found if link in body.get("links", [])), default=0)
+
+
+def _removals(room: int) -> list[tuple[int, dict[str, Any]]]:
+    rows = Change.objects.filter(room_id=room, kind__in=("unseat", "revoke"))
+    return [(at, json.loads(body)) for at, body in rows.values_list("revision", "body")]
+
+
+def _heirs(room: int) -> set[int]:
+    """The seats that were ever made host."""
+    bodies = Change.objects.filter(room_id=room, kind="handover").values_list("body", flat=True)
+    return {json.loads(body)["seat"] for body in bodies}
 
 
 def _handovers(room: int) -> list[tuple[int, bool]]:
@@ -253,27 +314,35 @@ def creators(room: int) -> tuple[int, ...]:
 
 def removed_seats(room: int) -> list[int]:
     """The numbers of the seats that a host has removed."""
-    bodies = Change.objects.filter(room_id=room, kind="unseat").values_list("body", flat=True)
-    return [json.loads(body)["seat"] for body in bodies]
+    return [number for _, body in _removals(room) for number in removed_by(body)]
 
 
 def people_of(room: int, state: RoomState) -> list[RoomPerson]:
     """All seats that were not removed, with their names and roles."""
     columns = ("number", "name", "kind", "since")
     rows = Seat.objects.filter(room_id=room).order_by("number").values_list(*columns)
+    heirs = _heirs(room)
     return [
-        RoomPerson(number, name, state.kind_of(Seated(number, cast(Kind, kind), since)))
+        RoomPerson(
+            number, name, state.kind_of(Seated(number, cast(Kind, kind), since)), number in heirs
+        )
         for number, name, kind, since in rows
         if number not in state.removed
     ]
 
 
-def hashes(room: int) -> dict[str, str]:
-    """The hashes of the secrets of creator, host and co-host; empty for a secret that is void."""
+def hashes(room: int) -> dict[Power, str]:
+    """The hash of each link's secret, the most rights first; empty for a secret that is void."""
     found = Room.objects.filter(id=room).first()
     if not found:
         return {}
-    return {"creator": found.creator_hash, "host": found.host_hash, "cohost": found.cohost_hash}
+    projector = access_codes.projector_secret(room, found.epoch, _last_revoked(room, "screen"))
+    return {
+        "creator": found.creator_hash,
+        "host": found.host_hash,
+        "cohost": found.cohost_hash,
+        "screen": access_codes.hashed(projector),
+    }
 
 
 def record_creator(room: int, secret: str) -> None:
@@ -281,15 +350,27 @@ def record_creator(room: int, secret: str) -> None:
     Room.objects.filter(id=room, creator_hash="").update(creator_hash=access_codes.hashed(secret))
 
 
-def relink(room: int, kind: str) -> str:
-    """A new secret for the creator (`host`) or for co-hosts; the old one is void."""
-    secret = access_codes.new_secret()
-    hashed = access_codes.hashed(secret)
-    rooms = Room.objects.filter(id=room)
-    if not rooms.update(**{"creator_hash" if kind == "host" else "cohost_hash": hashed}):
-        raise no_room()
-    if kind == "host":
-        rooms.exclude(host_hash="").update(host_hash=hashed)
+def relink(room: int, kind: Literal["host", "cohost"], actor: int) -> str:
+    """A new secret for the creator (`host`), or the present one for co-hosts. Raises
+    errors.Refused, also if another worker has just removed the seat `actor`.
+    """
+    with transaction.atomic():
+        found = Room.objects.select_for_update(no_key=True).filter(id=room).first()
+        if not found:
+            raise no_room()
+        if actor in removed_seats(room):
+            raise REMOVED
+        if kind == "host":
+            return _new_creator_secret(room)
+        secret = access_codes.cohost_secret(found.creator_hash, _last_revoked(room, "cohost"))
+        Room.objects.filter(id=room).update(cohost_hash=access_codes.hashed(secret))
+    return secret
+
+
+def _new_creator_secret(room: int) -> str:
+    secret, rooms = access_codes.new_secret(), Room.objects.filter(id=room)
+    rooms.update(creator_hash=access_codes.hashed(secret))
+    rooms.exclude(host_hash="").update(host_hash=F("creator_hash"))
     return secret
 
 

@@ -84,6 +84,7 @@ MAY = {
     "close": "host",
     "delete": "host",
     "relink": "host",
+    "revoke": "host",
     "act": "viewer cohost host",
     "play": "cohost host",
     "cast": "cohost host",
