@@ -283,6 +283,9 @@ def test_the_results_of_an_expired_class_open(url: str, rooms: Entries):
     key = json.dumps({"code": expired["code"], "secret": expired["secret"]}).encode()
     with urllib.request.urlopen(f"{url}room/results/table", key) as answer:
         assert json.load(answer)["text"] == expired["results"]
+    with urllib.request.urlopen(f"{url}room/results/list", b"[%s]" % key) as answer:
+        (listed,) = json.load(answer)["kept"]
+    assert (listed["title"], listed["creator"]) == ("Who becomes the leader?", True)
 
 
 @pytest.mark.parametrize("release", WITH_LONG_GAMES, indirect=True)
