@@ -27,7 +27,7 @@ import { watchForStall } from "./stalled-run.js";
 import { isOpen, isPlayed } from "./state.js";
 import { createRunSwitch } from "./switch-run.js";
 import { createStudent } from "./viewer.js";
-import { createTokens, readSecrets } from "./tokens.js";
+import { createTokens } from "./tokens.js";
 import { onUserInput } from "./user-input.js";
 import { closeDeadConnections } from "../connection/idle-connections.js";
 import { continues, joinUntil, splitUntil } from "../text/live-text.js";
@@ -85,8 +85,7 @@ const outside = (code, mode, shown) => ({
 export function enterRoom(stage, inRoom) {
   const { code, mode, fragment } = inRoom;
   const page = byId("stage").ownerDocument;
-  const keys = createTokens(code, mode !== "viewer");
-  keys.put(readSecrets(fragment));
+  const keys = createTokens(code, mode, fragment);
   const place = outside(code, mode, stage.store.get().scenario);
   let ready = false;
   let yielded = false;
@@ -99,11 +98,8 @@ export function enterRoom(stage, inRoom) {
   const socket = createRoomSocket({
     origin: stage.origin,
     hello: () => {
-      // The projector links of earlier releases have the co-host's secret.
-      const { cohost = "", secret = "", projector: screenSecret = cohost } = mode === "viewer" ? {} : keys.get();
-      const screen = mode === "screen";
       const claim = lacksVerdicts ? undefined : run.claim();
-      return { code, token: keys.token(), secret: screen ? screenSecret : secret, screen, run: claim, present: run.takesPresent() };
+      return { code, ...keys.credentials(), screen: mode === "screen", run: claim, present: run.takesPresent() };
     },
     onWelcome: (me, state) => welcomed(me, split(state)),
     onRestored: () => page.location.reload(),
@@ -122,7 +118,7 @@ export function enterRoom(stage, inRoom) {
     onSecret: (kind, fresh) => {
       keys.put({ [kind === "host" ? "secret" : kind]: fresh });
       if (kind === "projector") put({});
-      else desk?.linked();
+      else desk?.linked(kind);
     },
     onRefusal: ({ sentence, hint }, command) => {
       if ([game, gameSetup].some((form) => form.showsRefusal(command, { sentence, hint }))) return;
@@ -139,6 +135,7 @@ export function enterRoom(stage, inRoom) {
       takeHold(null);
       student.free();
       if (mode === "host") forgetHostedRoom(code);
+      if (mode !== "viewer") keys.awaitNewSecret(/** @type {Window} */ (page.defaultView));
       put({ over: whyClosed(end, refusal, mode) });
     },
   });
@@ -240,7 +237,7 @@ export function enterRoom(stage, inRoom) {
     const first = place.me === null;
     const skipsChanges = state.revision !== place.state?.revision;
     place.idle ??= me.role === "cohost";
-    keys.seated(me.token);
+    keys.seated(me);
     if (reloadsFor(state)) return;
     if (!sameHold(state.held, place.state?.held)) takeHold(state.held);
     put({ me, state });

@@ -1,12 +1,12 @@
 // The host's panel: how to join, who has joined, what they would like to show, and closing the room.
 import { crowdWords, exploredRuns, joinedCount, peopleJoined, peopleText } from "./audience-texts.js";
 import { countAtDifference } from "./class-positions.js";
+import { giveLink } from "./give-link.js";
 import { createSaveResults } from "./polls/save-results.js";
+import { createResultsOffer } from "./results-offer.js";
 import { sameRun } from "../text/live-text.js";
 import { confirmThen } from "../ui/confirm-dialog.js";
 import { button, byId, dialogById, el, fill, inputById, setText, show } from "../ui/dom.js";
-import { copyText } from "../ui/clipboard.js";
-import { linkCopied } from "../ui/link-reach.js";
 import { publicLink } from "../ui/public-link.js";
 
 /** @typedef {import("./types.js").Place} Place */
@@ -28,8 +28,10 @@ export function createHostPanel(parts) {
   const dialog = dialogById("room-desk");
   const results = createSaveResults({ place, socket });
   dialog.querySelector(".room-rules")?.after(results.root);
-  /** @type {(() => void) | null} what to do once the secret is here */
-  let then = null;
+  const offer = createResultsOffer({ place, socket }, () => hostLink("secret"));
+  /** The co-teachers are being removed. */
+  let isRevoking = false;
+  let revokedBefore = place.state?.revoked;
   /** @type {{text: string, before: import("../types.js").WireEvent[]} | null} a student's run that is loading */
   let projecting = null;
 
@@ -38,13 +40,24 @@ export function createHostPanel(parts) {
   const projectorLink = () => `${stage.origin}/room/${place.code}/screen#p=${keys.get().projector ?? ""}`;
 
   /** @param {string} link @param {string} hint */
-  async function give(link, hint) {
-    const copied = await copyText(link);
-    setText(byId("room-copied"), `${copied ? linkCopied(link) : "Copy this link."} ${hint}`);
-    show(byId("room-link-row"), !copied);
-    if (copied) return;
-    inputById("room-link").value = link;
-    inputById("room-link").select();
+  const give = (link, hint) =>
+    giveLink(link, hint, { status: byId("room-copied"), row: byId("room-link-row"), field: inputById("room-link") });
+
+  /** @param {string} text */
+  function say(text) {
+    show(byId("room-link-row"), false);
+    setText(byId("room-copied"), text);
+  }
+
+  /** A person who was made the teacher has no link to void, so the creator first takes that role back.
+   * @param {import("../ui/confirm-dialog.js").Asking} asking @param {() => void} act */
+  function confirmAsTeacher(asking, act) {
+    const text = place.me?.role === "host" ? asking.text : `${asking.text} You take the teacher role back.`;
+    confirmThen({ ...asking, text }, () => {
+      say("");
+      if (place.me?.role !== "host") socket.command({ takeback: true });
+      act();
+    });
   }
 
   const cohost = () =>
@@ -59,11 +72,16 @@ export function createHostPanel(parts) {
   byId("room-projector").addEventListener("click", () =>
     give(publicLink(projectorLink()), "It shows the class without notes, answers or controls."));
   byId("room-cohost").addEventListener("click", () => {
-    if (keys.get().cohost) return void cohost();
-    then = cohost;
-    socket.command({ relink: "cohost" });
-    return undefined;
+    // After a removal, the stored secret may be void.
+    if (keys.get().cohost && !place.state?.revoked) void cohost();
+    else socket.command({ relink: "cohost" });
   });
+  byId("room-revoke").addEventListener("click", () => confirmAsTeacher(REVOKING, () => {
+    socket.command({ revoke: true });
+    isRevoking = true;
+    revokedBefore = place.state?.revoked;
+  }));
+  byId("room-replace").addEventListener("click", () => confirmAsTeacher(REPLACING, () => socket.command({ relink: "host" })));
   byId("room-second").addEventListener("click", () =>
     give(hostLink("secret"), "For a second device of your own: the person who opens it is the teacher."));
   inputById("room-lock").addEventListener("change", () =>
@@ -87,7 +105,7 @@ export function createHostPanel(parts) {
   });
 
   /** @param {Person} person */
-  const remove = ({ seat, name }) => confirmThen(removing(name), () => {
+  const remove = ({ seat, name, has_led: hasLed }) => confirmThen(removing(name, hasLed), () => {
     socket.command({ unseat: seat });
     byId("room-people-title").focus(); // their row goes
   });
@@ -96,12 +114,17 @@ export function createHostPanel(parts) {
   function draw(now) {
     const { state, me, crowd, people } = now;
     results.told();
+    offer.draw();
+    if (isRevoking && state?.revoked !== revokedBefore) {
+      isRevoking = false;
+      say("The co-teachers are removed. The links for co-teachers and the projector are new.");
+    }
     if (!state || !me || !dialog.open) return;
     const host = me.role === "host";
     if (!socket.awaits("lock")) inputById("room-lock").checked = state.locked;
     if (!socket.awaits("holds")) inputById("room-holds").checked = state.holds;
     if (!socket.awaits("mode")) inputById("room-together").checked = state.mode === "follow";
-    for (const id of ["room-delete", "room-cohost"]) show(byId(id), me.creator);
+    for (const id of ["room-delete", "room-cohost", "room-revoke", "room-replace"]) show(byId(id), me.creator);
     show(byId("room-second"), me.creator && Boolean(keys.get().secret));
     setText(byId("room-crowd"), crowdWords(crowd));
     drawOffers(now);
@@ -151,17 +174,17 @@ export function createHostPanel(parts) {
     draw,
     projectorLink,
     open: () => {
-      show(byId("room-link-row"), false);
-      setText(byId("room-copied"), "");
-      // The page learns names when students connect.
-      if (place.crowd.away.length > 0) socket.command({ people: true });
+      say("");
+      // The page learns names when students connect, which may be before one of them was the teacher.
+      if (place.crowd.away.length > 0 || place.state?.handed) socket.command({ people: true });
       dialog.showModal();
       draw(place);
     },
-    /** A new secret has come. */
-    linked: () => {
-      then?.();
-      then = null;
+    /** A secret that this page asked for has come. @param {"host" | "cohost"} kind */
+    linked: (kind) => {
+      if (kind === "cohost") void cohost();
+      else say("Your link is replaced, and this browser has the new one. Copy the links that you still need.");
+      if (kind === "host") offer.renew();
       draw(place);
     },
   };
@@ -184,10 +207,30 @@ const promoting = (name, creator) => ({
   act: `Make ${name} the teacher`, stay: "Stay the teacher",
 });
 
-/** @param {string} name @returns {import("../ui/confirm-dialog.js").Asking} */
-const removing = (name) => ({
+const NEW_PROJECTOR = "A projector in another browser needs its new link.";
+
+/** @param {string} name @param {boolean} [hasLed] @returns {import("../ui/confirm-dialog.js").Asking} */
+const removing = (name, hasLed) => ({
   title: `Remove ${name}?`,
-  text: `${name} is sent out of the class and cannot come back in the same browser.`
-    + " You cannot undo this.",
+  text: `${name} is sent out of the class, and their votes no longer count. You cannot undo this.`
+    + " With the code, they can join again under another name, unless you lock the class."
+    + (hasLed ? ` ${name} was the teacher, so the projector’s link is replaced. ${NEW_PROJECTOR}` : ""),
   act: `Remove ${name}`, stay: `Keep ${name}`,
 });
+
+/** @type {import("../ui/confirm-dialog.js").Asking} */
+const REVOKING = {
+  title: "Remove all co-teachers?",
+  text: "Co-teachers share one link, so all of them are sent out. That link then opens neither the class nor its"
+    + ` results. Give the new link to those who stay. ${NEW_PROJECTOR}`,
+  act: "Remove all co-teachers", stay: "Keep them",
+};
+
+/** @type {import("../ui/confirm-dialog.js").Asking} */
+const REPLACING = {
+  title: "Replace your link?",
+  text: "Do this if somebody else has your link or a browser in which you opened it. The old link then opens neither"
+    + " the class nor its results. Your other devices, co-teachers and projectors in other browsers are sent out and"
+    + " need new links. Students stay.",
+  act: "Replace my link", stay: "Keep my link",
+};

@@ -13,14 +13,14 @@ import { CLOSE_CODES } from "../wire.js";
 /** @typedef {import("../wire.js").RoomChange} RoomChange */
 /** @typedef {import("./state.js").Role} Role */
 /** @typedef {{code: string, sentence: string, hint: string}} Refusal */
-/** @typedef {{seat: number, name: string, role: Role, token: string, creator: boolean}} Me whether
- *   they created the room */
+/** @typedef {{seat: number, name: string, role: Role, token: string, creator: boolean, secret?: string}} Me
+ *   `creator`: they created the room. `secret`: the valid one of those that the page has sent */
 /** @typedef {Partial<Pick<import("../wire.js").RoomDown, typeof ABOUT_QUESTIONS[number]>>} Told */
 /**
  * @typedef {object} RoomOptions
  * @property {string} origin
  * @property {(origin: string) => import("../connection/reconnecting-socket.js").Wire} [connect]
- * @property {() => {code: string, token: string, secret: string, screen?: boolean, present?: boolean,
+ * @property {() => {code: string, token: string, secret: string, spare?: string[], screen?: boolean, present?: boolean,
  *   run?: import("../connection/stage-socket.js").Opening}} hello
  * @property {(me: Me, state: RoomState) => void} onWelcome in, or in again
  * @property {() => void} onRestored the database was restored, and lacks changes that this page has shown. The socket
@@ -63,6 +63,7 @@ import { CLOSE_CODES } from "../wire.js";
  * @property {number} unsaid characters in them that the server does not know to be here
  * @property {ReturnType<typeof setTimeout> | undefined} soon
  * @property {Refusal | null} refused at the door
+ * @property {boolean} [hasSecret] a secret link has let the page in
  * @property {boolean} [isOld] during an update, a worker of the version before has refused the newer fields of the join
  */
 
@@ -74,6 +75,8 @@ const SEEN_MS = 1_000;
 const SEEN_CHARS = 65_536;
 /** Removed or locked out; gone. @type {Set<number>} */
 const FINAL = new Set([CLOSE_CODES.forbidden, CLOSE_CODES.gone]);
+/** The server says the same if the page connects again. */
+const VOID_LINK = { code: "NotAllowed", sentence: "This link is no longer valid.", hint: "Ask the teacher for the new one." };
 
 /** @param {RoomOptions} options */
 export function createRoomSocket(options) {
@@ -93,7 +96,7 @@ export function createRoomSocket(options) {
     onLink: (link, loss) => {
       options.onLink(link === "open" ? "connecting" : link, loss);
       if (loss) room.unsaved.clear();
-      if (loss && FINAL.has(loss.code)) options.onOut(loss.code, room.refused);
+      if (loss && FINAL.has(loss.code)) options.onOut(loss.code, room.refused ?? voidLink(room, loss.code));
     },
     onSilence: (silent) => room.awaited === null && options.onLink(silent ? "lost" : "open"),
     onChecking: options.onChecking,
@@ -124,10 +127,13 @@ export function createRoomSocket(options) {
 const repeated = (pending, what) =>
   pending.find((one) => CLOSING.some((name) => name in what && JSON.stringify(one[name]) === JSON.stringify(what[name])));
 
+/** A projector or a teacher is sent out because their link was voided. @param {Room} room @param {number} code */
+const voidLink = ({ hasSecret }, code) => (hasSecret && code === CLOSE_CODES.forbidden ? VOID_LINK : null);
+
 /** @param {Room} room */
 const joining = ({ options, epoch, written, state, isOld }) => ({
   ...options.hello(), epoch, revision: state?.revision ?? 0, written,
-  ...(isOld && { present: undefined, run: undefined, written: undefined }),
+  ...(isOld && { present: undefined, run: undefined, written: undefined, spare: undefined }),
 });
 
 /** @param {Room} room @param {any} frame @param {number} chars */
@@ -191,19 +197,20 @@ function takeGame(room, game) {
 
 /** A server of the version before does not say who created the room: there its host may delete it.
  * @param {Room} room @param {any} frame */
-function welcomed(room, { id, epoch, revision, written, state, now, seat, name, role, token, projector, host_pass: pass, limits, creator = role === "host" }) {
+function welcomed(room, { id, epoch, revision, written, state, now, seat, name, role, token, secret, projector, host_pass: pass, limits, creator = role === "host" }) {
   if (room.game === "current" && revision !== room.state?.revision) room.game = "outdated";
   const hadQuestion = Boolean(room.state?.question);
   if (state) room.written = written;
   room.isOld = false; // the next connection may reach an updated worker
   room.awaited = revision;
+  room.hasSecret = Boolean(secret);
   Object.assign(room, { epoch, clock: now - Date.now(), state: state ?? room.state, seenEvery: limits.seen_every });
   room.line.settle(id);
   room.unsaved.clear();
   noteUpToDate(room);
   if (pass) keepHostPass(pass);
   if (projector) room.options.onSecret("projector", projector);
-  if (room.state) room.options.onWelcome({ seat, name, role, token, creator }, room.state);
+  if (room.state) room.options.onWelcome({ seat, name, role, token, creator, secret }, room.state);
   room.line.enter();
   // Votes are not in the log, so only the server knows whether a restore has lost this seat's.
   if (hadQuestion && role === "viewer") room.unsaved.command({ ballot: true });

@@ -10,11 +10,14 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import Watch
-from tests.support.browser.lesson import Class, Profile, begin, confirm
+from tests.support.browser.lesson import LAPTOP, Class, Profile, begin, cohost_path, confirm, words
+from tests.support.browser.stage import Stage
 from tests.support.forked_site import ForkedSite
 from tests.support.serving import Site
 
 DAY = 24 * 3_600
+STORAGE = """navigator.storage.persist = async () => Boolean(sessionStorage.asked = "yes");
+navigator.storage.persisted = async () => %s;"""
 
 
 @pytest.fixture
@@ -99,6 +102,93 @@ def test_a_week_later_the_link_leads_to_the_results(site: Site, profile: Profile
     expect(teacher.locator("#results")).to_contain_text("are deleted")
     phone.get_by_role("button", name="Save all results").click()
     expect(phone.locator("#results")).to_contain_text("has no results of this class")
+
+
+def another_tab(lesson: Class, path: str) -> Stage:
+    stage = Stage(lesson.host.page.context.new_page())
+    stage.page.goto(path)
+    return stage
+
+
+def test_no_link_demotes_the_creator(profile: Profile):
+    lesson = begin(profile)
+    teacher, room = lesson.host.page, f"/room/{lesson.code}"
+    projector = teacher.locator("#room-screen").get_attribute("href") or ""
+    for path, text in (
+        (cohost_path(lesson), "nobody has joined"),
+        (f"{room}/host#k=mistyped", "nobody has joined"),
+        (f"{room}/screen#p=mistyped", "follows the teacher"),
+        (room, "You follow the teacher"),
+    ):
+        tab = another_tab(lesson, path)
+        expect(words(tab)).to_contain_text(text)
+        tab.page.close()
+    expect(teacher.locator("#room-screen")).to_have_attribute("href", projector)
+    teacher.reload()
+    expect(lesson.desk().get_by_role("button", name="Delete the class")).to_be_visible()
+
+
+def test_a_teacher_takes_access_away_and_gives_it_again(profile: Profile, accessible):
+    lesson = begin(profile)
+    teacher, void = lesson.host.page, "This link is no longer valid."
+    own_screen = another_tab(lesson, teacher.locator("#room-screen").get_attribute("href") or "")
+    colleague = Stage(lesson.page(viewport=LAPTOP))
+    colleague.page.goto(cohost_path(lesson))
+    expect(words(colleague)).to_contain_text("You are co-teacher")
+    expect(words(own_screen)).to_contain_text("follows the teacher")
+
+    desk = lesson.desk()
+    desk.get_by_role("button", name="Remove all co-teachers").click()
+    with own_screen.page.expect_event("load"):
+        confirm(teacher, "Remove all co-teachers")
+    expect(words(own_screen)).to_contain_text("follows the teacher")
+    expect(words(colleague)).to_contain_text(void)
+    expect(desk).to_contain_text("The co-teachers are removed")
+    desk.get_by_role("button", name="Copy a co-teacher link").click()
+    expect(desk).to_contain_text("can lead the class")
+    keys = teacher.evaluate('JSON.parse(localStorage["parley.rooms"])[0]')
+    colleague.page.goto(f"{teacher.url}#k={keys['cohost']}")
+    expect(words(colleague)).to_contain_text("You are co-teacher")
+
+    desk.get_by_role("button", name="Replace my link").click()
+    confirm(teacher, "Replace my link")
+    expect(desk).to_contain_text("Your link is replaced")
+    accessible(teacher)
+    expect(words(colleague)).to_contain_text(void)
+    colleague.page.goto("about:blank")
+    colleague.page.goto(f"{teacher.url}#k={keys['secret']}")
+    expect(words(colleague)).to_contain_text(void)
+    expect(words(another_tab(lesson, teacher.url))).to_have_text("nobody has joined yet")
+
+
+@pytest.mark.parametrize("is_granted", [False, True])
+def test_the_link_is_offered_unless_the_storage_is_persistent(
+    profile: Profile, accessible, is_granted: bool
+):
+    lesson = begin(profile)
+    teacher = lesson.host.page
+    teacher.add_init_script(STORAGE % str(is_granted).lower())
+    teacher.evaluate("sessionStorage.clear()")  # a tab asks only once
+    teacher.reload()
+    expect(words(lesson.host)).to_have_text("nobody has joined yet")
+    offer = teacher.get_by_role("button", name="Keep the results")
+    assert teacher.evaluate("sessionStorage.asked")
+    ask(lesson, "Who decides?", "all", "nobody")
+    teacher.locator('[data-key="reveal"]').click()
+    expect(offer).to_be_hidden()
+    confirm(teacher, "Reveal")
+    teacher.locator('[data-key="done"]', has_text="Done").click()
+    expect(teacher.locator("#question")).to_be_hidden()
+    expect(offer).to_be_visible(visible=not is_granted)
+    if is_granted:
+        return
+    offer.click()
+    accessible(teacher)
+    assert saved_votes(teacher) == {"all": "0", "nobody": "0"}
+    teacher.get_by_role("button", name="Copy my link").click()
+    expect(teacher.get_by_role("dialog")).to_contain_text("Put it into your notes")
+    teacher.keyboard.press("Escape")
+    expect(offer).to_be_hidden()
 
 
 def test_after_a_restore_no_vote_counts_for_another_question(site: Site, profile: Profile):

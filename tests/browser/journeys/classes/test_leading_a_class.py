@@ -192,9 +192,9 @@ def test_a_teacher_locks_the_class_removes_a_student_and_deletes_it(profile, acc
     student.page.goto(f"/j/{lesson.code}")
     expect(words(student)).to_have_text(name)
 
-    remove = desk.get_by_role("button", name=re.compile("^Remove ")).first
+    remove = desk.locator("#room-people").get_by_role("button", name="Remove").first
     remove.click()
-    expect(confirmation(teacher)).to_contain_text("cannot come back")
+    expect(confirmation(teacher)).to_contain_text("unless you lock the class")
     accessible(teacher, "[role=alertdialog]")
     teacher.keyboard.press("Enter")  # the focus is on what changes nothing
     expect(confirmation(teacher)).to_have_count(0)

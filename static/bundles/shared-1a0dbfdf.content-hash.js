@@ -1,0 +1,2 @@
+//# allFunctionsCalledOnLoad
+import{T as e,W as t,X as r}from"./shared-72bdcfc6.content-hash.js";var a="parley.asked-for-persistent-storage",o="A browser may delete what a site has stored, Safari after a week without a visit.";function i(){e()||t(a,"")||(r(a,"yes"),navigator.storage?.persist?.().catch(()=>{}))}async function n(){return!e()&&!!await navigator.storage?.persisted?.().catch(()=>!1)}export{o as a,i as b,n as c};
