@@ -12,8 +12,10 @@ export function ownWords(shared, onChange) {
   const { stage, state } = shared;
   const problem = el("p", { class: "share-problem", role: "alert" });
   const input = el("input", { class: "field", id: "share-run-title", dir: "auto", autocomplete: "off" });
+  const offer = leftOutWords(shared);
   // `maxlength` would count UTF-16 units, and cut a pasted text silently.
   input.addEventListener("input", () => {
+    offer?.remove(); // the run now has words of its own
     const title = plainLine(input.value);
     const isTooLong = lengthOf(title) > TITLE_MAX_CHARS;
     setText(problem, isTooLong ? `Too long: only the first ${TITLE_MAX_CHARS} characters are shared.` : "");
@@ -23,7 +25,7 @@ export function ownWords(shared, onChange) {
   suggestTitle(state);
   void withAccount(stage.store, state).then(suggestTitle);
   return [
-    leftOutWords(shared),
+    offer,
     el("label", { class: "share-label", for: "share-run-title" }, "Title"),
     input,
     problem,

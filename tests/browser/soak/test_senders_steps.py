@@ -162,6 +162,17 @@ def test_the_share_dialog_keeps_words_that_a_change_has_left_out(page):
     expect(page.locator(".toast")).to_have_count(0)
 
 
+def test_a_new_title_ends_the_offer_to_keep_the_old_one(page):
+    stage = Stage(page).open(LECTURE.replace("#", "#title=Old&"))
+    stage.grasp("s3~s1.RequestVote")
+    stage.after(stage.action("drop").click)
+    offers = page.get_by_text("Keep it as mine")
+    title = open_share(page).get_by_label("Title")
+    expect(offers).to_have_count(2)
+    title.fill("New")
+    expect(offers).to_have_count(0)
+
+
 def test_share_shows_the_title_that_the_receiver_reads(page, person):
     stage = Stage(page).open(f"/{FIGURE_8}")
     stage.grasp(page.locator("#diagram .dg-arrow").first.get_attribute("data-name"))
