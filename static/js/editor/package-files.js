@@ -21,6 +21,9 @@ export const fileName = (path) => path.slice(path.lastIndexOf("/") + 1);
  * @param {string} path */
 export const shownName = (path) => (isShared(path) ? path.split("/").slice(-2).join("/") : fileName(path));
 
+/** Whether the file is a service or a shared file, which the library may have. @param {string} path */
+export const isImportedFile = (path) => path.startsWith("services/") || isShared(path);
+
 /** @param {Texts} texts @param {(path: string) => boolean} isKept @returns {Texts} */
 const only = (texts, isKept) => Object.fromEntries(Object.entries(texts).filter(([path]) => isKept(path)));
 

@@ -2,9 +2,8 @@
 // Somebody else's link opens for reading, with the code hidden.
 import { loadRun } from "../branches/load-run.js";
 import { fetchOriginal } from "../connection/source-files.js";
-import { isShared } from "../editor/import-lines.js";
 import { migrated } from "../editor/migration.js";
-import { fileName, withProtocolFiles } from "../editor/package-files.js";
+import { fileName, isImportedFile, withProtocolFiles } from "../editor/package-files.js";
 import { createSourceEditor } from "../editor/source-editor.js";
 import { openChosenFile } from "../import/file-chooser.js";
 import { createCodeOrigin } from "../own-protocol/code-origin.js";
@@ -62,7 +61,7 @@ async function openedSource() {
       if (JSON.stringify(source.files) !== JSON.stringify(stored.files)) {
         addNote("This code is from an earlier Parley. Its paths and imports have been updated.");
       }
-      const imports = Object.keys(source.files).filter((path) => (path.startsWith("services/") || isShared(path)) && !(path in originals));
+      const imports = Object.keys(source.files).filter((path) => isImportedFile(path) && !(path in originals));
       await Promise.all(imports.map(async (path) => {
         const text = await fetchOriginal(path).catch(() => {
           addNote(`The original of ${path} could not be loaded, so changes to it are not marked. Reload the page.`);

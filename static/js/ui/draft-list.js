@@ -31,10 +31,10 @@ function distinguishingLines(texts, unlisted) {
 
 /**
  * @param {Drafts} drafts
- * @param {{open: (draft: string) => unknown, textOf?: (draft: string) => Promise<string>, original?: string,
- *   isExpanded: boolean}} options `textOf` decodes a draft; `original` is the text from which drafts start
+ * @param {{open: (draft: string) => unknown, textOf?: (draft: string) => Promise<string>,
+ *   isExpanded: boolean}} options `textOf` gives the lines of a draft that may stand for it
  */
-export function createDraftList(drafts, { open, textOf = async (draft) => draft, original = "", isExpanded }) {
+export function createDraftList(drafts, { open, textOf = async (draft) => draft, isExpanded }) {
   const [summary, list] = [el("summary"), el("ul")];
   const details = el("details", { open: isExpanded, hidden: true }, summary, list);
   /** Deleted drafts keep their rows until the page closes. @type {Set<string>} */
@@ -81,9 +81,9 @@ export function createDraftList(drafts, { open, textOf = async (draft) => draft,
     const wanted = JSON.stringify([listed, [...deleted]]);
     if (wanted === drawn) return;
     drawn = wanted;
-    const [shown, ...texts] = await Promise.all([drafts.shown(), ...listed].map(textOf));
+    const [shown, ...texts] = await Promise.all((listed.length > 0 ? [drafts.shown(), ...listed] : []).map(textOf));
     if (wanted !== drawn) return;
-    const labels = distinguishingLines(texts, [shown, original]);
+    const labels = distinguishingLines(texts, [shown ?? ""]);
     setText(summary, `Your other drafts (${others.length})`);
     fill(list, ...listed.map((draft, place) => row(draft, labels[place].slice(0, 100), place)));
     show(details, listed.length > 0);
