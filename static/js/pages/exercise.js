@@ -96,10 +96,12 @@ function startExercise(sheet, key) {
     showVerdict({ text });
   }
 
+  const submittedSource = () => ({ main: sheet.main, files: { [sheet.main]: fileWith(sheet, submitted) } });
+
   function runAnswer() {
     submitted = field.text();
     showPrinted("");
-    return run({ main: sheet.main, files: { [sheet.main]: fileWith(sheet, submitted) } }, firstScenario);
+    return run(submittedSource(), firstScenario);
   }
 
   async function check(meanwhile = "Checking…") {
@@ -125,12 +127,19 @@ function startExercise(sheet, key) {
   /** @param {import("../exercises/results.js").Result[]} results */
   function finish(results) {
     const failure = results.find(({ passed }) => !passed);
-    if (failure) stage.open(failure.scenario);
+    if (failure) showFailingRun(failure.scenario);
     else rememberSolved(key);
     markSolved(byId("exercise-menu"));
     field.showMistake(null);
     showVerdict(verdictOf(results));
     byId("answer").scrollIntoView({ block: "nearest" });
+  }
+
+  /** Python would take over the steps that this run shares with the shown one, and these would print nothing.
+   * Loading the answer again makes Python forget the shown run. @param {string} scenario */
+  function showFailingRun(scenario) {
+    void sandbox.load(submittedSource());
+    stage.open(scenario);
   }
 
   /** @param {Mistake} mistake */

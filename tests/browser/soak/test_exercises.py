@@ -15,6 +15,13 @@ from tests.support.browser.exercises import (
 from tests.support.exercises.answers import ANSWERS
 from tests.support.variants import in_long_soak
 
+# When the verdict appears, the page still has the output of the run before.
+NOTICE_PRINTS_AFTER_FAILURE = """() => {
+    const [verdict, printed] = ["verdict", "printed"].map((id) => document.getElementById(id));
+    const note = () => printed.toggleAttribute("data-after-failure", verdict.dataset.tone == "bad");
+    new MutationObserver(note).observe(printed.lastElementChild, { childList: true });
+}"""
+
 
 def test_two_tabs_keep_both_answers(python_page):
     first, second = python_page, python_page.context.new_page()
@@ -71,6 +78,14 @@ def test_an_endless_loop_names_its_line_and_the_next_answer_is_checked(python_pa
     expect(python_page.locator("#verdict")).to_contain_text("Look for an endless loop")
     expect(python_page.locator("#verdict")).not_to_contain_text("protocols/")
     assert check(python_page, ANSWERS["lamport-clock"].model) == PASSED
+
+
+def test_a_failing_run_prints_although_it_repeats_the_shown_one(python_page):
+    python_page.goto("/exercises/answer-the-ping/")
+    python_page.evaluate(NOTICE_PRINTS_AFTER_FAILURE)
+    assert "fails" in check(python_page, "print('got a ping')")
+    expect(python_page.locator("#printed[data-after-failure]")).to_be_visible()
+    expect(python_page.locator("#printed-text")).to_contain_text("got a ping")
 
 
 @pytest.mark.parametrize("name", [NAMES[0], *in_long_soak(*NAMES[1:])])
