@@ -24,7 +24,7 @@ export function keptAsDraft(markdown, tab, signal) {
     const isReplaced = drafts.isSaved() && newest !== "" && !storedDrafts(KEYS).includes(shown);
     if (isReplaced && (!drafts.isTyped() || newest.startsWith(shown.trimEnd()))) drafts.follow(newest);
   });
-  return { drafts, note: "This browser keeps your draft.", changed: (text) => rememberInTab(KEYS.newest, text) };
+  return { drafts, note: "Your draft is saved in this browser.", changed: (text) => rememberInTab(KEYS.newest, text) };
 }
 
 /** For a lesson from a link or a file. Its changes stay beside the draft that “Add this moment” extends.

@@ -5,8 +5,9 @@ import { fileName } from "../lesson/markdown.js";
 import { plural } from "../text/format.js";
 import { copyText } from "../ui/clipboard.js";
 import { button, el, fill, show } from "../ui/dom.js";
-import { createDraftList } from "../ui/draft-list.js";
+import { createDraftList, fileOffer } from "../ui/draft-list.js";
 import { linkCopied, reachWarning } from "../ui/link-reach.js";
+import { MAY_BE_DELETED } from "../ui/persistent-storage.js";
 import { publicLink } from "../ui/public-link.js";
 import { saveAs } from "../ui/save-file.js";
 import { addressOfPath, siteOrigin } from "../ui/site.js";
@@ -105,8 +106,9 @@ export function createLessonEditor({ drafts, note: whileSaved, changed, open }, 
     status.querySelector("input")?.select();
   }));
   const download = button({ class: "button" }, () => saveAs(fileName(field.value), field.value, "text/markdown"), "Download");
+  const offer = fileOffer(`${MAY_BE_DELETED} Press “Download” to keep your tour.`);
   const root = el("div", { class: "lesson-editor" }, field, createDraftList(drafts, { open: open ?? switchTo, isExpanded: true }),
-    el("div", { class: "lesson-actions" }, tryOut, check, download, copy), status,
+    el("div", { class: "lesson-actions" }, tryOut, check, download, copy), status, offer,
     el("details", {}, el("summary", {}, "How to write questions and tasks"), el("pre", {}, EXAMPLE)));
   return { root, goToLine, showProblems };
 }

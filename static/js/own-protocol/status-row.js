@@ -58,7 +58,7 @@ export function createStatusRow(goTo, tryAgain) {
 
 /** @param {import("../store.js").State} state */
 function effectOfEdit({ whatif: { other, past, result }, trace }) {
-  if (other !== null || !result) return "The code runs and stays in your browser.";
+  if (other !== null || !result) return "The code runs only in your browser.";
   if (!result.divergence) return effectOnProperties(trace, past?.trace ?? trace, result.properties);
   const [known, unused] = [past?.trace, trace].map((run) =>
     new Set(run?.report?.ineffective.map((/** @type {{text: string}} */ one) => one.text)));

@@ -25,6 +25,7 @@ import { rerun } from "../stage/rerun.js";
 import { fragmentOf } from "../text/link-text.js";
 import { joinUntil } from "../text/live-text.js";
 import { byId, el, inputById, setText, show } from "../ui/dom.js";
+import { fileOffer } from "../ui/draft-list.js";
 import { fromBase64, gunzipped } from "../ui/packing.js";
 import { saveAs } from "../ui/save-file.js";
 import { lacks, siteOrigin } from "../ui/site.js";
@@ -83,6 +84,8 @@ async function openedSource() {
 function startEditor({ source, originals, isForeign }) {
   let runTimer = 0;
   let works = false;
+  /** An editor has no moment at which its user finishes, so this advice appears with the first edit. @type {Element | undefined} */
+  let offer;
   const fragment = fragmentOf(location);
   showCodePane(!isForeign);
   const status = createStatusRow((file, line) => {
@@ -129,6 +132,8 @@ function startEditor({ source, originals, isForeign }) {
   /** @param {Source} edited */
   function onChange(edited) {
     saved.save(edited).catch((error) => stage.toast(error.message, { hint: "Download the code to keep it.", bad: true }));
+    offer ??= fileOffer("A browser may delete drafts. Download yours to keep it.");
+    if (!offer.isConnected) byId("source-search").after(offer);
     markEdited(edited, originals);
     origin.draw();
     clearTimeout(runTimer);

@@ -13,6 +13,8 @@ import { readSource } from "../own-protocol/editor-link.js";
 import { createSandboxStage } from "../own-protocol/sandbox-stage.js";
 import { mistakeOf } from "../sandbox/sandbox.js";
 import { button, byId, inputById, setText, show } from "../ui/dom.js";
+import { fileOffer } from "../ui/draft-list.js";
+import { MAY_BE_DELETED } from "../ui/persistent-storage.js";
 import { saveAs } from "../ui/save-file.js";
 
 /** @typedef {import("../exercises/answer-file.js").Worksheet} Worksheet */
@@ -132,6 +134,8 @@ function startExercise(sheet, key) {
     markSolved(byId("exercise-menu"));
     field.showMistake(null);
     showVerdict(verdictOf(results));
+    const saveButton = button({ class: "button button-small" }, () => byId("save-answer").click(), "Save as a file");
+    if (!failure) byId("verdict").append(fileOffer(MAY_BE_DELETED, saveButton));
     byId("answer").scrollIntoView({ block: "nearest" });
   }
 

@@ -19,7 +19,7 @@ const keptInAddress = (markdown) => ({
   drafts: draftsBesideNewest(markdown, window),
   changed: writeAddress,
   open: (draft) => editorAddress(draft).then((address) => location.assign(address)),
-  note: "This browser keeps your changes as a draft. This page’s address has them too, including the teacher’s notes.",
+  note: "Your changes are saved as a draft in this browser. This page’s address has them too, including the teacher’s notes.",
 });
 
 listenForImports(document);

@@ -1,5 +1,6 @@
 // Lists the drafts that a page does not show, and warns while the browser cannot save the one that it shows.
 import { button, el, fill, setText, show } from "./dom.js";
+import { isStoragePersistent } from "./persistent-storage.js";
 
 /** @typedef {import("./drafts.js").Drafts} Drafts */
 
@@ -13,6 +14,14 @@ export function storageWarning(drafts, advice) {
     setText(warning, drafts.isSaved() ? "" : `${NOT_SAVED} ${advice}`);
   });
   return warning;
+}
+
+/** Advice to keep the work as a file. It stays hidden if the browser's storage is persistent.
+ * @param {string} text @param {Element[]} buttons */
+export function fileOffer(text, ...buttons) {
+  const offer = el("div", { class: "file-offer", hidden: true }, el("p", {}, text), ...buttons);
+  void isStoragePersistent().then((isPersistent) => show(offer, !isPersistent));
+  return offer;
 }
 
 const linesOf = (/** @type {string} */ text) =>

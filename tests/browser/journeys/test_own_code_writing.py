@@ -192,6 +192,9 @@ def test_a_student_solves_an_exercise_and_keeps_the_answer(python_page, accessib
     assert check(page, f"print('counting')\n{answers.model}") == PASSED
     expect(page.locator("#printed-text")).to_contain_text("counting")
     expect(page.locator("#printed-text")).to_be_in_viewport(ratio=1)
+    with page.expect_download() as offered:  # a new profile gets no persistent storage
+        verdict.get_by_role("button", name="Save as a file").click()
+    assert "print('counting')" in offered.value.path().read_text()
     assert exercise_link(page, "without hints").endswith("/exercises/count-the-votes/?hints=0")
     file = saved_answer(page, tmp_path)
     text = file.read_text("utf-8")

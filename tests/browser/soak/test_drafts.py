@@ -15,6 +15,8 @@ from tests.support.browser.editor import (
     type_in,
 )
 from tests.support.browser.share import open_share
+from tests.support.own_file.source_links import source_fragment
+from tests.support.serving import ROOT
 from tests.support.variants import in_long_soak
 
 FILL_STORAGE = """() => {
@@ -37,6 +39,27 @@ def test_two_tabs_keep_both_protocols(page, address):
     expect(second.locator("#code-origin")).to_be_hidden()
     open_draft(second, "second = 22")
     expect(field(second)).to_contain_text("second = 22")
+
+
+def test_a_draft_with_an_edited_service_shows_the_changed_line(page):
+    quorums = (ROOT / "protocols/services/quorums.py").read_text("utf-8")
+    source = {"main": "library/raft.py", "files": {"services/quorums.py": f"{quorums}mine = 1\n"}}
+    page.goto("/privacy/")
+    encoded = source_fragment(source).removeprefix("#src=")
+    page.evaluate("encoded => localStorage.setItem('parley.draft:/raft/edit/', encoded)", encoded)
+    expect(new_tab(page, "/raft/edit/").locator(".drafts li > span")).to_have_text("mine = 1")
+
+
+@pytest.mark.parametrize("address", ["/new/", "/learn/own/"])
+def test_a_file_is_offered_unless_the_storage_is_persistent(page, address):
+    tab = new_tab(page, address)
+    type_in(tab, "# Mine")
+    expect(tab.get_by_text("A browser may delete")).to_be_visible()
+
+    tab.add_init_script("if (navigator.storage) navigator.storage.persisted = async () => true")
+    tab.reload()
+    type_in(tab, "# Kept")
+    expect(tab.locator(".file-offer")).to_have_attribute("hidden", "")
 
 
 def test_two_tabs_and_a_link_keep_all_tours(page):
