@@ -13,7 +13,7 @@ from protocols.kernel.common.author_lines import is_own
 from protocols.own_file.endless_loop import EndlessLoop
 
 CALL_MAX_SECONDS: Final = 4
-"""Python is slower here than on the command line, and the page ends a request after 10 seconds"""
+"""Python is slower here than on the command line"""
 
 
 def watch_signals(sample_seconds: float) -> None:
@@ -24,7 +24,11 @@ def watch_signals(sample_seconds: float) -> None:
     def sample(_: int, top: FrameType | None) -> None:
         nonlocal watched, samples
         call = _outermost_own_call(top)
-        watched, samples = call, samples + 1 if call is watched else 1
+        if call is not watched:
+            watched, samples = call, 0
+        if call and top and call.f_code.co_name == "<module>" and not is_own(top):
+            return  # Parley reads the file's declarations, which takes long on a slow device
+        samples += 1
         if call and samples * sample_seconds > CALL_MAX_SECONDS:
             raise EndlessLoop(CALL_MAX_SECONDS)
 

@@ -40,6 +40,7 @@ class Mistake(TypedDict):
     sentence: str
     file: str
     line: Annotated[int, Meta(ge=0)]
+    mayRetry: NotRequired[bool]
 
 
 class Opened(TypedDict):

@@ -14,6 +14,7 @@ from typing import Any, Final
 
 from protocols import errors
 from protocols.kernel.common.author_lines import mistake_in
+from protocols.kernel.common.errors import Interrupted
 from protocols.kernel.common.no_keyboard import refuse_keyboard
 
 FUNCTIONS: Final = {
@@ -85,6 +86,12 @@ def _failure(error: BaseException) -> Reply:
         error = error.__cause__
     found = mistake_in(error, "") or errors.ProtocolMistake(f"{type(error).__name__}: {error}")
     file = found.file.removeprefix("protocols/")
-    return {
-        "mistake": {"sentence": found.said[:SENTENCE_MAX_CHARS], "file": file, "line": found.line}
-    }
+    mistake = {"sentence": found.said[:SENTENCE_MAX_CHARS], "file": file, "line": found.line}
+    return {"mistake": {**mistake, "mayRetry": True} if _was_interrupted(error) else mistake}
+
+
+def _was_interrupted(error: BaseException | None) -> bool:
+    """Whether the watchdog has stopped the code. It measures time, so a busy device may be why."""
+    return error is not None and (
+        isinstance(error, Interrupted) or _was_interrupted(error.__cause__ or error.__context__)
+    )

@@ -5,7 +5,8 @@ import { openConnection } from "./transport.js";
 
 /** @typedef {import("../types.js").FrameTrace} FrameTrace */
 /** @typedef {{code: string, sentence: string, hint: string, full?: boolean}} Refusal */
-/** @typedef {{revision: number, sentence: string, scenario: string}} ServerFault */
+/** @typedef {{revision: number, sentence: string, scenario: string, mayRetry?: boolean}} ServerFault
+ *   `mayRetry`: Python in this browser was stopped, and the device may be the cause */
 /** @typedef {{scenario: string, have: number, digest: string, near?: number, tick?: number}} Opening */
 /** @typedef {import("./reconnecting-socket.js").Command} Command */
 /** @typedef {import("./reconnecting-socket.js").Line} Line */

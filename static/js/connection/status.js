@@ -79,18 +79,24 @@ export function createConnectionBanner(banner, retry, patience = 1_200) {
   return tell;
 }
 
-/** @typedef {{sentence: string, scenario: string}} Fault */
+/** @typedef {{sentence: string, scenario: string, mayRetry?: boolean}} Fault */
 
 /** @param {HTMLElement} notice @param {Toast} toast */
 function createFault(notice, toast) {
-  return (/** @type {Fault} */ { sentence, scenario }) => {
+  return (/** @type {Fault} */ { sentence, scenario, mayRetry }, /** @type {(scenario: string) => void} */ rerun = () => {}) => {
     const line = `parley run '${scenario}'`;
-    const ours = !localSource()?.source;
+    const ours = !(localSource()?.source || mayRetry);
+    const blame = !mayRetry && el("strong", {}, ours ? "This is a bug in Parley. " : "The protocol’s code has a problem. ");
+    const tryAgain = () => {
+      show(notice, false);
+      rerun(scenario);
+    };
     fill(notice,
-      el("div", {}, el("p", {}, el("strong", {}, ours ? "This is a bug in Parley. " : "The protocol’s code has a problem. "), sentence),
+      el("div", {}, el("p", {}, blame, sentence),
         ours && el("p", {}, "This command reproduces it: ", el("code", {}, line)),
         el("p", {}, "Undo your last change, or choose another scenario; the page still works.")),
       ours && button({ class: "button button-small" }, () => taken(line, toast), "Copy the command"),
+      mayRetry && button({ class: "button button-small" }, tryAgain, "Try again"),
       button({ class: "button button-small button-icon button-quiet", "aria-label": "Dismiss" },
         () => show(notice, false), icon("close")));
     show(notice, true);
@@ -113,9 +119,10 @@ export function createStatus(toast, retry) {
   return {
     link,
     silence: (/** @type {boolean} */ silent) => (silent ? link("lost", SILENCE) : link("open")),
-    broke: (/** @type {Fault} */ what) => {
+    /** @param {Fault} what @param {(scenario: string) => void} [rerun] needed where Python runs in this browser */
+    broke: (what, rerun) => {
       show(byId("loading"), false);
-      fault(what);
+      fault(what, rerun);
     },
     follow: (/** @type {import("../store.js").Store} */ store) => store.watch(["trace"], begun),
   };

@@ -48,7 +48,7 @@ export function createSandboxStage({ address, scenario, fragment, startsOnServer
 
   const loadingText = /** @type {Element} */ (byId("loading").lastElementChild);
   const sandbox = createSandbox({
-    onOutput, onNewRun, onMistake: report, onStopped: (sentence, mayStartLater) => report({ sentence, file: "", line: 0, mayStartLater }),
+    onOutput, onNewRun, onMistake: report, onStopped: (sentence, mayRetry) => report({ sentence, file: "", line: 0, mayRetry }),
     onProgress: (sentence) => {
       if (loaded) return; // the second worker starts, for a search
       setText(loadingText, sentence);
@@ -67,7 +67,7 @@ export function createSandboxStage({ address, scenario, fragment, startsOnServer
   /** @param {Mistake | null} mistake */
   function report(mistake) {
     set(byId("situation"), { "data-prefix": mistake && lastGood && "Run before the error:" });
-    if (mistake) setText(loadingText, `The run appears here when ${mistake.mayStartLater ? "Python has started" : "the code has no error"}.`);
+    if (mistake) setText(loadingText, mistake.file ? "The run appears here when the code has no error." : "There is no run to show.");
     onMistake(mistake);
   }
 

@@ -7,7 +7,7 @@ import { drawWarnings, withCode } from "./warning-list.js";
 
 const OUTPUT_SHOWN_MAX_CHARS = 20_000;
 
-/** @param {(file: string, line: number) => void} goTo @param {() => void} tryAgain to start Python */
+/** @param {(file: string, line: number) => void} goTo @param {() => void} tryAgain runs the same code again */
 export function createStatusRow(goTo, tryAgain) {
   const [row, notice] = [byId("source-status"), byId("code-mistake")];
   let output = "";
@@ -42,10 +42,10 @@ export function createStatusRow(goTo, tryAgain) {
     /** @param {import("../sandbox/sandbox.js").Mistake} mistake */
     mistake: (mistake) => {
       draw("broken", place(mistake), " ", ...withCode(mistake.sentence));
-      if (mistake.mayStartLater) row.append(retryButton(row));
-      const heading = mistake.file && el("strong", {}, "The protocol’s code has an error. ");
+      if (mistake.mayRetry) row.append(retryButton(row));
+      const heading = mistake.file && !mistake.mayRetry && el("strong", {}, "The protocol’s code has an error. ");
       fill(notice, el("p", { tabindex: 0 }, heading, place(mistake), " ", ...withCode(mistake.sentence)),
-        mistake.mayStartLater && retryButton(byId("diagram")));
+        mistake.mayRetry && retryButton(byId("diagram")));
     },
     /** @param {import("../sandbox/sandbox.js").Mistake[]} warnings */
     warnings: (warnings) => drawWarnings(byId("warnings"), warnings.map((one) => [place(one), " ", ...withCode(one.sentence)])),

@@ -81,7 +81,7 @@ const socket = createStageSocket({
   onFault: (fault) => {
     store.set({ arrived: null });
     session.failed();
-    status.broke(fault);
+    status.broke(fault, session.rerun);
   },
   onLink: (link, loss) => {
     if (link === "open") session.connected();

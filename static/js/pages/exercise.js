@@ -11,6 +11,7 @@ import { showWholeProtocol } from "../exercises/whole-protocol.js";
 import { openChosenFile } from "../import/file-chooser.js";
 import { readSource } from "../own-protocol/editor-link.js";
 import { createSandboxStage } from "../own-protocol/sandbox-stage.js";
+import { JOB_SECONDS } from "../sandbox/limits.js";
 import { mistakeOf } from "../sandbox/sandbox.js";
 import { button, byId, inputById, setText, show } from "../ui/dom.js";
 import { fileOffer } from "../ui/draft-list.js";
@@ -20,8 +21,6 @@ import { saveAs } from "../ui/save-file.js";
 /** @typedef {import("../exercises/answer-file.js").Worksheet} Worksheet */
 /** @typedef {import("../sandbox/sandbox.js").Mistake} Mistake */
 
-/** For all presets and searches of one check. */
-const CHECK_SECONDS = 30;
 /** How much of the printed output is kept. */
 const PRINTED_MAX_CHARS = 10_000;
 
@@ -51,11 +50,11 @@ function openOwnExercise() {
   sheetInLink().then((sheet) => startExercise(sheet, `own.${sheet.name}.${sheet.title}`)).catch((error) => {
     show(byId("loading"), false);
     showVerdict({ tone: "bad", headline: "This coding exercise cannot be opened", text: error.message });
-    if (error.cause?.mayStartLater) offerRetry(openOwnExercise);
+    if (error.cause?.mayRetry) offerRetry(openOwnExercise);
   });
 }
 
-/** @param {() => void} act starts Python again */
+/** @param {() => void} act repeats what has failed */
 function offerRetry(act) {
   const verdict = byId("verdict");
   verdict.append(button({ class: "button" }, () => {
@@ -69,8 +68,8 @@ function offerRetry(act) {
 async function sheetInLink() {
   const loaded = await sandbox.load(await readSource(link.src, null));
   if ("description" in loaded) return sandbox.call("worksheet", { slug: loaded.description.slug });
-  const { line, sentence, mayStartLater } = loaded.mistake;
-  throw new Error(line ? `Line ${line}: ${sentence}` : sentence, { cause: { mayStartLater } });
+  const { line, sentence, mayRetry } = loaded.mistake;
+  throw new Error(line ? `Line ${line}: ${sentence}` : sentence, { cause: { mayRetry } });
 }
 
 /** @param {Worksheet} sheet @param {string} key under which this browser remembers the answer */
@@ -114,7 +113,7 @@ function startExercise(sheet, key) {
     try {
       if (!await runAnswer() || signal.aborted) return;
       await sandbox.call("check", { slug: sheet.name, ...linesInFile(sheet, submitted) }, {
-        signal, seconds: CHECK_SECONDS,
+        signal, seconds: JOB_SECONDS,
         onLine: (result) => {
           results.push(result);
           showChecks(sheet.checks, results);
@@ -147,7 +146,7 @@ function startExercise(sheet, key) {
   }
 
   /** @param {Mistake} mistake */
-  function showMistake({ sentence: original, file, line, mayStartLater }) {
+  function showMistake({ sentence: original, file, line, mayRetry }) {
     // Python's syntax errors may name a second line of the file.
     const sentence = original.replace(/\b(on|at) line (\d+)/, (_, word, other) => `${word} line ${lineInField(sheet, submitted, Number(other)) || other}`);
     const inFile = file === sheet.main;
@@ -155,7 +154,7 @@ function startExercise(sheet, key) {
     if (shown && field.text() === submitted) field.showMistake({ sentence, line: shown });
     const elsewhere = inFile ? `Your handler causes an error in line ${line} of the whole protocol` : "The check could not finish";
     showVerdict({ tone: "bad", headline: shown ? `Error in line ${shown}` : elsewhere, text: sentence });
-    if (mayStartLater) offerRetry(check);
+    if (mayRetry) offerRetry(check);
   }
 
   onMistake = showMistake;

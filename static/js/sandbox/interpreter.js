@@ -1,6 +1,8 @@
 // One Python worker as the page uses it: one request at a time, each with a deadline. A worker that
 // passes a limit is ended, and the next request starts another with the last good source.
-import { LIBRARY_SECONDS, OUTPUT_MAX_BYTES, STEP_SECONDS, libraryStoppedFor, outOfTime, stoppedFor } from "./limits.js";
+import {
+  ALIVE, LIBRARY_SECONDS, OUTPUT_MAX_CHARS, REQUEST_SECONDS, SILENT_SECONDS, libraryStoppedFor, outOfTime, outputLeftOut, stoppedFor,
+} from "./limits.js";
 import { readReply } from "./replies.js";
 
 /** @typedef {{main: string, files: Record<string, string>}} Source paths are below protocols/ */
@@ -14,7 +16,7 @@ import { readReply } from "./replies.js";
  */
 /**
  * Rejects with the reason of `signal`, or with an Error whose message is a sentence for the user and
- * whose `cause` is `{refusal}`, `{mistake}` or `{stopped: true}`, which has `mayStartLater` if a failed start is worth another attempt.
+ * whose `cause` is `{refusal}`, `{mistake}` or `{stopped: true}`, which has `mayRetry` if another attempt may succeed.
  * @typedef {(name: string, args: any, options?: CallOptions) => Promise<any>} Call
  */
 
@@ -33,14 +35,14 @@ export function createInterpreter(launch, current, onOutput) {
 
   /** @param {string} text */
   function print(text) {
-    onOutput?.(text.slice(0, OUTPUT_MAX_BYTES - printed));
+    const room = OUTPUT_MAX_CHARS - printed;
     printed += text.length;
-    if (printed > OUTPUT_MAX_BYTES) throw stoppedFor("output");
+    if (room >= 0) onOutput?.(text.length > room ? text.slice(0, room) + outputLeftOut() : text);
   }
 
   /** The last reply to one request.
    * @param {PythonWorker} to @param {string} name @param {any} args @param {CallOptions} options */
-  function exchange({ port, shapes }, name, args, { onLine, check, seconds = STEP_SECONDS, signal }) {
+  function exchange({ port, shapes }, name, args, { onLine, check, seconds = REQUEST_SECONDS, signal }) {
     signal?.throwIfAborted();
     if (name !== "turn") printed = 0;
     const isLimited = (current.isLimited ||= name === "load");
@@ -52,11 +54,17 @@ export function createInterpreter(launch, current, onOutput) {
       reject(error);
     };
     const abort = () => end(signal?.reason);
-    const deadline = isLimited
-      ? setTimeout(() => end(outOfTime(seconds)), seconds * 1000)
-      : setTimeout(() => end(libraryStoppedFor("time")), LIBRARY_SECONDS * 1000);
+    // Seconds are counted and no clock is read, so the time in which a device sleeps is free.
+    let [elapsed, silent] = [0, 0];
+    const timer = setInterval(() => {
+      [elapsed, silent] = [elapsed + 1, silent + 1];
+      if (elapsed > (isLimited ? seconds : LIBRARY_SECONDS)) end(isLimited ? outOfTime(seconds) : libraryStoppedFor("time"));
+      else if (isLimited && silent > SILENT_SECONDS) end(stoppedFor("silence"));
+    }, 1000);
     signal?.addEventListener("abort", abort);
     port.onmessage = ({ data }) => {
+      silent = 0;
+      if (data === ALIVE) return;
       try {
         const reply = isLimited ? readReply(data, name, shapes) : JSON.parse(data);
         if ("stopped" in reply) end((isLimited ? stoppedFor : libraryStoppedFor)(reply.stopped));
@@ -64,7 +72,7 @@ export function createInterpreter(launch, current, onOutput) {
         else if ("line" in reply) onLine?.(reply.line);
         else {
           if (isLimited && reply.result) check?.(reply.result, data.length);
-          port.onmessage = end; // a worker that was not asked has nothing to send
+          port.onmessage = (late) => late.data === ALIVE || end(late); // a worker that was not asked has nothing else to send
           resolve(reply);
         }
       } catch (error) {
@@ -73,7 +81,7 @@ export function createInterpreter(launch, current, onOutput) {
     };
     port.postMessage({ request: JSON.stringify({ name, args }), quiet: !onOutput, isLimited });
     return promise.finally(() => {
-      clearTimeout(deadline);
+      clearInterval(timer);
       signal?.removeEventListener("abort", abort);
     });
   }

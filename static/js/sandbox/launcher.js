@@ -114,7 +114,7 @@ export function createLauncher(onProgress) {
       return { port: await startWorker(prepared, libraryMain(first), prepared.snapshot), shapes: prepared.download.setup.shapes };
     } catch (error) {
       const { message, cause } = /** @type {Error} */ (error);
-      throw new Error(`Python could not start. ${message}`, { cause: { stopped: true, mayStartLater: cause !== LASTING.cause } });
+      throw new Error(`Python could not start. ${message}`, { cause: { stopped: true, mayRetry: cause !== LASTING.cause } });
     }
   };
 }

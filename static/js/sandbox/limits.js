@@ -6,18 +6,23 @@ export const LIBRARY_SECONDS = 900;
 /** Of each worker. The server allows a job as much. */
 export const LIBRARY_MEMORY_MAX_MB = 768;
 
-/** For loading a source, and for each frame of a run. */
-export const STEP_SECONDS = 10;
+// Python's watchdog finds an endless loop in a visitor's code and names its line. It cannot interrupt a single call
+// into C, which SILENT_SECONDS ends. So the other limits of time can leave room for a slow device.
+/** Without any message from a worker. While Python executes statements, the worker sends ALIVE each second. */
+export const SILENT_SECONDS = 10;
+export const ALIVE = "alive";
+/** For loading a source, and for each frame of a run. A laptop needs up to 3 seconds for the library's protocols. */
+export const REQUEST_SECONDS = 180;
 /** For all frames of one run. */
-export const RUN_SECONDS = 60;
-/** For a search or a measurement, as on the server. */
-export const JOB_SECONDS = 75;
+export const RUN_SECONDS = 600;
+/** For a search, a measurement or the check of an exercise. The user can end these earlier. */
+export const JOB_SECONDS = LIBRARY_SECONDS;
 /** For starting Python, without the download. */
-export const START_SECONDS = 120;
+export const START_SECONDS = 600;
 /** Of each worker. */
 export const MEMORY_MAX_MB = 512;
-/** Printed since the last command or load. */
-export const OUTPUT_MAX_BYTES = 100_000;
+/** Printed since the last command or load. The rest is left out, so that a loop that prints reaches the watchdog. */
+export const OUTPUT_MAX_CHARS = 100_000;
 /** Of one reply, such as a frame or an exported picture. */
 export const REPLY_MAX_BYTES = 4_000_000;
 /** Of all replies to one request, and of all frames of one run. */
@@ -54,7 +59,7 @@ export const DEPTH_MAX = 64;
 
 const REASONS = new Map([
   ["memory", `it needed more than ${MEMORY_MAX_MB} MB of memory`],
-  ["output", `it printed more than ${OUTPUT_MAX_BYTES / 1000} kB. Remove some print() calls`],
+  ["silence", `Python did not answer for ${SILENT_SECONDS} seconds. Either one call in the code does not return, or this device was busy`],
   ["messages", "it sent too many messages to the page"],
   ["in flight", `it had more than ${IN_FLIGHT_MAX} messages in flight at once. For larger runs, use “parley FILE.py”`],
   ["size", "it produced more data than the page can show"],
@@ -62,17 +67,25 @@ const REASONS = new Map([
   ["crash", "Python crashed. Look for a recursion that never ends"],
 ]);
 
-/** The error of a request after which the worker is replaced. @param {string} because */
-export const stopped = (because) => new Error(`The protocol was stopped because ${because}.`, { cause: { stopped: true } });
+/** These also depend on the device, so the same run may succeed at another attempt. */
+const OF_THE_DEVICE = ["silence", "crash"];
 
-/** @param {string} reason a key of REASONS; any other counts as a crash */
-export const stoppedFor = (reason) => stopped(`${REASONS.get(reason) ?? REASONS.get("crash")}`);
+export const outputLeftOut = () => `\n[The code printed more than ${OUTPUT_MAX_CHARS.toLocaleString("en")} characters. The rest is left out.]\n`;
+
+/** The error of a request after which the worker is replaced. @param {string} because */
+export const stopped = (because, mayRetry = false) =>
+  new Error(`The protocol was stopped because ${because}.`, { cause: { stopped: true, mayRetry } });
+
+/** @param {string} reason a key of REASONS; any other counts as a crash @returns {Error} */
+export const stoppedFor = (reason) =>
+  REASONS.has(reason) ? stopped(`${REASONS.get(reason)}`, OF_THE_DEVICE.includes(reason)) : stoppedFor("crash");
 
 /** @param {number} seconds */
-export const outOfTime = (seconds) => stopped(`it ran for more than ${seconds} seconds. Look for a loop that never ends`);
+export const outOfTime = (seconds) =>
+  stopped(`it ran for more than ${seconds / 60} minutes. This device may be busy, or too slow for a run of this size`, true);
 
 /** As `stoppedFor`, but the reader has no code to repair. @param {string} reason "time", or a key of REASONS */
 export function libraryStoppedFor(reason) {
   const because = { time: `it ran for more than ${LIBRARY_SECONDS / 60} minutes`, memory: "it ran out of memory" }[reason] ?? "it crashed";
-  return new Error(`Python was stopped because ${because}. Try a smaller run, for example with fewer nodes.`, { cause: { stopped: true } });
+  return new Error(`Python was stopped because ${because}. Try a smaller run, for example with fewer nodes.`, { cause: { stopped: true, mayRetry: true } });
 }

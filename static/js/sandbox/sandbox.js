@@ -4,11 +4,11 @@ import { createLauncher } from "./launcher.js";
 import { labWire, stageWire } from "./wires.js";
 
 /** @typedef {import("./interpreter.js").Source} Source */
-/** @typedef {{sentence: string, file: string, line: number, mayStartLater?: boolean}} Mistake without a place: "" and 0.
- *   `mayStartLater`: Python could not start, so the same code may work at the next attempt */
+/** @typedef {{sentence: string, file: string, line: number, mayRetry?: boolean}} Mistake without a place: "" and 0.
+ *   `mayRetry`: the device may be the cause, so the same code may work at the next attempt */
 /**
  * @typedef {object} Listeners
- * @property {(sentence: string, mayStartLater?: boolean) => void} [onStopped] a limit was passed, or Python could not start
+ * @property {(sentence: string, mayRetry?: boolean) => void} [onStopped] a limit was passed, or Python could not start
  * @property {(text: string) => void} [onOutput] what the protocol prints, except in the second worker
  * @property {() => void} [onNewRun] the output from now on belongs to another run
  * @property {(mistake: Mistake) => void} [onMistake] an exception after the source has loaded
@@ -20,7 +20,7 @@ const NEW_RUN_COMMANDS = ["open", "add", "remove"];
 
 /** @param {any} error with which a call was rejected @returns {Mistake} */
 export const mistakeOf = ({ message, cause }) =>
-  cause?.mistake ?? { sentence: message, file: "", line: 0, ...(cause?.mayStartLater && { mayStartLater: true }) };
+  cause?.mistake ?? { sentence: message, file: "", line: 0, ...(cause?.mayRetry && { mayRetry: true }) };
 
 /** Nothing is downloaded until the first request. @param {Listeners} [listeners] */
 export function createSandbox({ onStopped, onOutput, onNewRun, onMistake, onProgress } = {}) {
@@ -44,7 +44,7 @@ export function createSandbox({ onStopped, onOutput, onNewRun, onMistake, onProg
       await loading;
       return await jobs(name, args, options);
     } catch (/** @type {any} */ error) {
-      if (error.cause?.stopped) onStopped?.(error.message, error.cause.mayStartLater);
+      if (error.cause?.stopped) onStopped?.(error.message, error.cause.mayRetry);
       if (error.cause?.mistake && name !== "load") onMistake?.(error.cause.mistake);
       throw error;
     }

@@ -73,9 +73,10 @@ export function stageWire(call, connection, isLimited) {
       awaitsSteps &&= trace !== null && !trace.steps;
       running = trace !== null && (!trace.done || trace.explaining || awaitsSteps || !isLimited()); // views may follow
       if (trace && trace !== DELAYED) emit({ trace });
-    } catch (error) {
+    } catch (/** @type {any} */ error) {
       running = false;
-      emit({ error: { ...shown, sentence: /** @type {Error} */ (error).message } });
+      const { mayRetry } = error.cause?.mistake ?? error.cause ?? {};
+      emit({ error: { ...shown, sentence: error.message, mayRetry } });
     }
   }
 

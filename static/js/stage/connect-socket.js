@@ -13,7 +13,7 @@ import { siteOrigin } from "../ui/site.js";
  * @param {() => import("./parts.js").Parts["session"]} session a function, because the session needs the socket
  * @returns {ReturnType<typeof createStageSocket>}
  */
-export function connectSocket({ store, toast, status, connect, idle, onFault = status.broke }, session) {
+export function connectSocket({ store, toast, status, connect, idle, onFault }, session) {
   return createStageSocket({
     origin: siteOrigin(),
     connect: () => connect(""),
@@ -28,7 +28,8 @@ export function connectSocket({ store, toast, status, connect, idle, onFault = s
     onFault: (fault) => {
       store.set({ arrived: null });
       session().failed();
-      onFault(fault);
+      if (onFault) onFault(fault);
+      else status.broke(fault, session().rerun);
     },
     onLink: (link, loss) => {
       if (link === "open") session().connected();

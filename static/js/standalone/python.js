@@ -54,7 +54,7 @@ export function createPython(notices, scenario, source) {
 
   /** The reader's change waits meanwhile, so it need not be made again. @param {any} error @returns {Promise<void>} */
   async function offerRetry(error) {
-    if (!error.cause?.mayStartLater) throw error;
+    if (!error.cause?.mayRetry) throw error;
     const retry = () => readiness.dispatchEvent(new Event("retry"));
     fill(failure, el("p", {}, error.message), button({ class: "button button-small" }, retry, "Try again"));
     notices.append(failure);

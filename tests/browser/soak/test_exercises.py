@@ -74,7 +74,10 @@ def test_a_teacher_changes_an_exercise_and_shares_it(python_page, tmp_path):
 
 def test_an_endless_loop_names_its_line_and_the_next_answer_is_checked(python_page):
     python_page.goto("/exercises/lamport-clock/")
-    assert check(python_page, "pass\nwhile True: pass") == "Error in line 4"
+    assert check(python_page, "pass\nwhile True: print('x' * 50)") == "Error in line 4"
+    expect(python_page.locator("#printed-text")).to_contain_text("The rest is left out")
+    python_page.get_by_role("button", name="Try again").click()
+    expect(python_page.locator("#verdict")).to_have_text("Checking…")
     expect(python_page.locator("#verdict")).to_contain_text("Look for an endless loop")
     expect(python_page.locator("#verdict")).not_to_contain_text("protocols/")
     assert check(python_page, ANSWERS["lamport-clock"].model) == PASSED

@@ -228,6 +228,8 @@ def test_the_page_says_why_it_stopped_a_shared_protocol(python_page, site, name)
     status = page.locator("#code-mistake")
     status.get_by_text("was stopped").wait_for()
     expect(status).to_contain_text(sentence)
+    retry = status.get_by_role("button", name="Try again")
+    expect(retry).to_have_count(1 if name in ("loop", "exit") else 0)
     assert not [url for url in asked if url.startswith("ws") or "healthz" in url]
 
 

@@ -110,6 +110,30 @@ def test_a_protocol_in_a_link_to_the_folder_reaches_nothing(folder_page, folder,
     assert not [path for path in folder.asked if "healthz" in path or "/ws/" in path]
 
 
+def test_a_saved_page_tries_a_stopped_run_again(reader, with_python):
+    """Python's answer to the first request for the changed run is replaced by that of a crash."""
+    reader.add_init_script("""if (window === top) {
+        const { postMessage } = MessagePort.prototype;
+        let isChanged = false;
+        MessagePort.prototype.postMessage = function (message, ...rest) {
+            const { name, args } = JSON.parse(message?.request ?? "{}");
+            isChanged ||= JSON.stringify(args ?? "").includes("crash:");
+            if (name !== "turn" || !isChanged || window.hasCrashed)
+                return postMessage.call(this, message, ...rest);
+            window.hasCrashed = true;
+            this.dispatchEvent(new MessageEvent("message", { data: '{"stopped": "crash"}' }));
+        };
+    }""")
+    reader.goto(with_python.as_uri())
+    crash_a_node(reader)
+    notice = reader.locator("#fault")
+    expect(notice).to_contain_text("Python was stopped", timeout=PYTHON_START_MS)
+    expect(notice).not_to_contain_text("a bug in Parley")
+    notice.get_by_role("button", name="Try again").click()
+    wait_for_the_crash(reader)
+    expect(notice).to_be_hidden()
+
+
 def check_markup_is_text(page: Page, selector: str, text: str = VISIBLE_MARKUP) -> None:
     expect(page.locator(selector).first).to_contain_text(text)
     expect(page.locator("#injected")).to_have_count(0)

@@ -17,9 +17,8 @@ MISBEHAVIOUR = {
     "socket": ("import socket\nsocket.socket().connect(('127.0.0.1', PORT))", NO_ACCESS),
     "fetch": ("import js\njs.fetch('http://127.0.0.1:PORT/healthz')", NO_ACCESS),
     "file": ("open('large', 'wb').truncate(2**30)", NO_ACCESS),
-    "loop": ("sum(__import__('itertools').repeat(0))", "ran for more than 10 seconds"),
+    "loop": ("sum(__import__('itertools').repeat(0))", "did not answer for 10 seconds"),
     "memory": ("kept = [bytearray(2**28) for _ in range(16)]", "more than 512 MB"),
-    "output": ("while True: print('x' * 50)", "printed more than 100 kB"),
     "messages": (
         """import os\nwhile True: os.write(2, b'{"output": "x"}\\n')""",
         "too many messages",

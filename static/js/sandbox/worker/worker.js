@@ -1,6 +1,6 @@
 // The worker in which Python runs. Its first message starts Python; each later one is a request for
 // protocols/frontends/browser/requests.py, which it gets on standard input and answers on standard error.
-import { LIBRARY_MEMORY_MAX_MB, MEMORY_MAX_MB, OUTPUT_MAX_BYTES, REPLY_MAX_BYTES } from "../limits.js";
+import { ALIVE, LIBRARY_MEMORY_MAX_MB, MEMORY_MAX_MB, OUTPUT_MAX_CHARS, REPLY_MAX_BYTES } from "../limits.js";
 import { restrictImports } from "./restrict-imports.js";
 import { startPython } from "./start-python.js";
 
@@ -9,6 +9,7 @@ const UNBUFFERED_PRINTS = 20;
 const SERVE = "protocols.frontends.browser.requests.serve()";
 const SAMPLE_MS = 250;
 const WATCH = `from protocols.own_file.watchdog_in_browser import watch_signals; watch_signals(${SAMPLE_MS / 1000})`;
+const ALIVE_MS = 1_000;
 const POLLS_PER_CLOCK_READ = 8;
 const SIGINT = 2;
 /** Whether this worker has got a source. */
@@ -42,12 +43,13 @@ function serve(pyodide, { request, quiet }) {
 
   /** @param {Uint8Array} bytes */
   function print(bytes) {
-    if (quiet) return bytes.length;
-    output += decoder.decode(bytes.subarray(0, OUTPUT_MAX_BYTES + 1), { stream: true });
+    if (quiet || printed > OUTPUT_MAX_CHARS) return bytes.length;
+    // One character beyond the limit tells the page that the rest is left out.
+    const text = decoder.decode(bytes, { stream: true }).slice(0, OUTPUT_MAX_CHARS + 1 - printed);
+    output += text;
     prints += 1;
-    printed += bytes.length;
-    if (prints <= UNBUFFERED_PRINTS || printed > OUTPUT_MAX_BYTES) sendOutput();
-    if (printed > OUTPUT_MAX_BYTES) stop("output");
+    printed += text.length;
+    if (prints <= UNBUFFERED_PRINTS || printed > OUTPUT_MAX_CHARS) sendOutput();
     return bytes.length;
   }
 
@@ -78,15 +80,20 @@ function execute({ _module: python }, statements) {
 
 /** Lets Python sample its own stack, so that it can name the line of an endless loop. Python polls the buffer
  * for signals. No other thread can write to it without shared memory, so a getter reads the clock.
+ * The getter also tells the page that Python still executes statements.
  * @param {any} pyodide */
 function startWatchdog(pyodide) {
   execute(pyodide, WATCH);
-  let [polls, sampledAt] = [0, performance.now()];
+  let [polls, sampledAt, aliveAt] = [0, performance.now(), 0];
   pyodide.setInterruptBuffer({
     get 0() {
       polls = (polls + 1) % POLLS_PER_CLOCK_READ;
       if (polls > 0 || performance.now() - sampledAt < SAMPLE_MS) return 0;
       sampledAt = performance.now();
+      if (sampledAt - aliveAt >= ALIVE_MS) {
+        aliveAt = sampledAt;
+        postMessage(ALIVE);
+      }
       return SIGINT;
     },
     set 0(_) {},
