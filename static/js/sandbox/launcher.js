@@ -3,6 +3,7 @@ import { request } from "../connection/request.js";
 import { START_SECONDS } from "./limits.js";
 import { CUT_OFF, LASTING, pythonFiles } from "./python-files.js";
 import { keepSnapshot, readSnapshot } from "./snapshot-store.js";
+import { whyUnsupported } from "./supported-browsers.js";
 
 /** @typedef {import("./interpreter.js").Source} Source */
 /** @typedef {import("./snapshot-store.js").Download} Download */
@@ -14,8 +15,6 @@ import { keepSnapshot, readSnapshot } from "./snapshot-store.js";
 const SILENT_FRAME_MS = 2_000;
 const MANIFEST_SECONDS = 30;
 const noAnswerIn = (/** @type {number} */ seconds) => `It did not answer in ${seconds} seconds. This device may be busy.`;
-/** The oldest browsers in which Pyodide is tested. */
-const TOO_OLD = "This browser is too old for it: use iOS 16.4, Chrome 112 or a later version.";
 const FORBIDDEN = "The site that shows this page does not allow it (Content Security Policy). Download the page and open it from your disk, or ask for a link to another site.";
 
 /** @param {HTMLIFrameElement} frame @returns {Promise<Manifest>} */
@@ -52,7 +51,8 @@ const isComplete = ({ files }, { sizes }) => Object.entries(sizes).every(([key, 
 
 /** @returns {Promise<Prepared>} */
 async function prepare() {
-  if (!("DecompressionStream" in window)) throw new Error(TOO_OLD, LASTING); // it came with Safari 16.4
+  const unsupported = whyUnsupported(window);
+  if (unsupported) throw new Error(unsupported, LASTING);
   const frame = await newFrame();
   document.body.append(frame);
   try {
