@@ -79,6 +79,12 @@ A transaction has no content here: it only asks the receiving validator to add o
 that the validator knows. If the receiving validator is behind, the requested height already exists,
 so the transaction adds no block.
 
+CometBFT, the engine of Cosmos, differs from the paper in its versions 0.38 to 0.40. There, a locked
+validator always prevotes its locked value, and releases its lock when more than two thirds of the
+validators prevote nil. This model follows the paper in both rules, as CometBFT 1.0 does. The
+deliberate bug “A validator drops its lock when it precommits nil” is not CometBFT's rule: with the
+bug, a timeout is enough to release a lock.
+
 ## What to look for
 
 - In a good round, n validators send (n - 1)(2n + 1) messages: 27 messages among four validators.
@@ -92,6 +98,7 @@ so the transaction adds no block.
   https://arxiv.org/abs/1807.04938
 - J. Kwon: Tendermint: Consensus without Mining. 2014.
   https://tendermint.com/static/docs/tendermint.pdf
+- CometBFT: consensus/state.go. https://github.com/cometbft/cometbft
 """
 
 from __future__ import annotations
