@@ -265,3 +265,12 @@ def test_a_member_refutes_a_suspicion_of_its_earlier_incarnation():
     )
     assert status(one)["suspicion"] == "witnessed"
     assert views(one)["a"]["b"] == views(one)["c"]["b"] == "alive 1"
+
+
+def test_only_an_alive_update_lets_a_dead_member_rejoin():
+    """As in memberlist's `suspectNode`, which ignores a suspicion of a member that is not alive."""
+    one = run("n=4&k=0&rejoin=1&live=1&until=100&do=crash:d@19&do=recover:d@68")
+    changes = (dict(event.state).get("view") for event in one.events if event.node == "b")
+    known = [dict(view)["d"].status for view in changes if view and "d" in dict(view)]
+    assert known[known.index(DEAD) :][-1] == ALIVE
+    assert (DEAD, SUSPECT) not in pairwise(known)

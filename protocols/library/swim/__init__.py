@@ -37,9 +37,10 @@ member, the update with the higher incarnation number wins. With equal incarnati
 ## How a member rejoins
 
 In the paper, a member that was declared dead stays dead; the paper does not treat restarts. The
-library memberlist, which Serf and Consul use, lets dead members return: a higher incarnation number
-also wins over “dead”, and an update about an older incarnation is ignored. Serf also tries
-regularly to reconnect to failed members, so the two sides of a partition find each other again.
+library memberlist, which Serf and Consul use, lets dead members return: the update “alive” with a
+higher incarnation number wins over “dead”, but a suspicion never does. An update about an older
+incarnation is ignored. Serf also tries regularly to reconnect to failed members, so the two sides
+of a partition find each other again.
 
 The parameter “Members can rejoin” turns on memberlist's rule for “dead” and Serf's reconnection
 attempts. With this parameter on, in each period a member sends a Reconnect message to one member
@@ -70,7 +71,9 @@ suspicion. The paper limits the number of updates in one message; here a message
 updates. No member joins or leaves the group. A member persists its incarnation number and
 increments it at a restart. If a member hears that it is suspected with an old incarnation number,
 it announces its current number again. “Members can rejoin” comes from memberlist and Serf, not from
-the paper.
+the paper. Here, a suspicion of a higher incarnation replaces an earlier suspicion and starts its
+waiting time again, and “dead” with a higher incarnation replaces “dead”. In both cases, memberlist
+keeps the earlier entry.
 
 ## What to look for
 

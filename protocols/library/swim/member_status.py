@@ -28,8 +28,10 @@ class MemberStatus(NamedTuple):
         """The order in memberlist, in which a dead member can rejoin.
 
         The higher incarnation wins; with equal incarnations, dead wins over suspect, and suspect
-        over alive.
+        over alive. But a suspicion never wins over dead: only an alive update lets a member rejoin.
         """
+        if (self.status, other.status) == (SUSPECT, DEAD):
+            return False
         ranks = (ALIVE, SUSPECT, DEAD)
         mine, theirs = ((one.incarnation, ranks.index(one.status)) for one in (self, other))
         return mine > theirs

@@ -21,7 +21,7 @@ LATER = (
     "suspected wins over alive; dead always wins"
 )
 OWN = f"{PAPER}, §4.2: no member increments another member's incarnation number"
-REJOINS = "memberlist: the higher incarnation number wins, also over dead"
+REJOINS = "memberlist: the higher incarnation number wins, but only alive wins over dead"
 RECONNECTS = "Serf: a member regularly tries to reconnect to a failed member"
 
 

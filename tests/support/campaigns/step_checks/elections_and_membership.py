@@ -72,7 +72,9 @@ def swim_keeps_the_newest_status(step):
         return None
     for member in me.others:
         old, new = was.view.get(member, (ALIVE, 0)), me.view.get(member, (ALIVE, 0))
-        newest = max(swim_rank(me, old), swim_rank(me, news.get(member, old)))
+        heard = news.get(member, old)
+        heard = old if (old[0], heard[0]) == (DEAD, SUSPECT) else heard  # only alive ends dead
+        newest = max(swim_rank(me, old), swim_rank(me, heard))
         if swim_rank(me, new) < newest or (step.message and swim_rank(me, new) > newest):
             return f"It knew {member} as {old}, hears {news.get(member)}, and notes {new}."
     return None
