@@ -21,6 +21,7 @@
  * @property {Report|null} report
  * @property {Omit<import("./wire.js").AccountChange, "keep">[]} accounts by ascending tick, each with all its lines
  * @property {number} accountedTick the accounts of later ticks are still those of the revision before
+ * @property {number} validTick the last tick whose account is there, also from the revision before
  * @property {boolean} explaining more of the account is still to come
  * @property {Trace} [whole] of which this is the part that a hold shows
  * @property {number} [faultTick] the tick at whose start a hold has halted, so that further faults can share it

@@ -16,9 +16,40 @@ import { isComplete } from "./trace.js";
 const NO_ACCOUNT = { title: "", lines: [] };
 const BLANK = { number: 0, word: "", detail: "", changes: [], repair: null, find_harm: false };
 
-/** With the lines of the whole tick. @param {Trace} trace @param {number} count */
-export const accountAt = ({ events, accounts }, count) =>
-  accounts[indexAt(accounts, lastToldTick(events, count))] ?? NO_ACCOUNT;
+/** The events that end a fault, or change it. */
+const ENDINGS = new Set(["node-recovered", "node-resumed", "node-turned", "clock-changed", "network-healed"]);
+
+/** With the lines of the whole tick. While only an earlier tick's account has come, it has what stays true of that one.
+ * @param {Trace} trace @param {number} count @returns {typeof NO_ACCOUNT} */
+export function accountAt(trace, count) {
+  const { events, accounts, explaining, validTick } = trace;
+  const tick = lastToldTick(events, count);
+  const account = accounts[indexAt(accounts, tick)] ?? NO_ACCOUNT;
+  if (!explaining || tick <= validTick || account.lines.length === 0) return account;
+  const unknown = events.slice(countAfterTick(events, validTick), countAfterTick(events, tick));
+  const endings = unknown.filter(({ kind }) => ENDINGS.has(kind));
+  const lines = account.lines
+    .filter(({ sort, is_over: isOver }) => sort !== "verdict" && (sort !== "problem" || isOver))
+    // Each action leaves the account one tick behind for a moment, and the details must not flicker then.
+    .map((line) => (isFault(line) && tick > validTick + 1 ? { ...line, detail: "" } : line))
+    .flatMap((line) => (isFault(line) && mayHaveEnded(line, endings) ? onsetOf(line, trace) : line));
+  return { title: "", lines };
+}
+
+/** @param {AccountLine} row @param {Trace["events"]} endings */
+function mayHaveEnded({ changes }, endings) {
+  return changes.slice(0, 1).some((change) => {
+    const { kind, node } = parseIntervention(change);
+    const isPartition = kind === "cut" || kind === "hold";
+    return endings.some((one) => (one.kind === "network-healed" ? isPartition : one.node === node));
+  });
+}
+
+/** The row says only how the fault began. @param {AccountLine} row @param {Trace} trace @returns {AccountLine[]} */
+function onsetOf(row, { header }) {
+  const sentence = header?.do.find(({ text }) => text === row.changes[0])?.sentence;
+  return sentence ? [{ ...row, text: sentence, detail: "", repair: null }] : [];
+}
 
 /** @param {Pick<Line, "sort">} line */
 export const isFault = ({ sort }) => sort === "fault";

@@ -16,7 +16,7 @@ import { splitUntil } from "../text/live-text.js";
 export function emptyTrace() {
   return {
     revision: -1, header: null, events: [], former: [], digest: "", done: false, report: null,
-    accounts: [], accountedTick: -1, explaining: false,
+    accounts: [], accountedTick: -1, validTick: -1, explaining: false,
   };
 }
 

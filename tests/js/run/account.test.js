@@ -107,3 +107,45 @@ test("a lookup in a long account reads a few changes", () => {
   assert.deepEqual([accountAt(trace, 1).title, explainedAt(trace, 1).causes], ["at 5000", ""]);
   assert.ok(count.reads < 40, String(count.reads));
 });
+
+/** S1 and S2 have crashed, and S1 restarts at tick 7. The account has come up to the tick `last`. */
+function catchingUp(last) {
+  const row = (seq, node) => ({
+    ...line("fault", seq, `${node} is down`),
+    detail: "No effect so far.",
+    changes: [`crash:${node}@${seq >> 1}`],
+    repair: { label: "Restart" },
+  });
+  const ended = { ...line("problem", 5, "ended"), is_over: true };
+  const lines = [row(2, "s1"), row(4, "s2"), ended, line("outcome", 5), line("problem", 6), line("verdict", 6)];
+  const header = { ...HEADER, do: [{ text: "crash:s1@1", sentence: "s1 crashes at tick 1" }] };
+  const events = eventsWith({ 14: { kind: "node-recovered", node: "s1" } });
+  const account = { first: 0, last, changes: [change(3, 0, lines)] };
+  return after(emptyTrace(), { revision: 1, header, events, account, explaining: true });
+}
+
+test("while the account is behind the playhead, it keeps only what later events cannot outdate", () => {
+  const shown = (count) =>
+    linesAt(catchingUp(3), count).map(({ text, detail = "", repair }) => [text, detail, !!repair]);
+  const past = [
+    ["ended", "", false],
+    ["outcome", "", false],
+  ];
+  assert.deepEqual(shown(20), [["s1 crashes at tick 1", "", false], ["s2 is down", "", true], ...past]);
+  assert.deepEqual(shown(14), [["s1 is down", "", true], ["s2 is down", "", true], ...past]);
+  assert.equal(accountAt(catchingUp(3), 20).title, "");
+  assert.equal(shown(8).length, 6);
+  assert.equal(accountAt(catchingUp(3), 8).title, "at 3");
+});
+
+test("a change leaves the account of the shared ticks whole, and the rows as they are in its own tick", () => {
+  const changed = after(catchingUp(6), {
+    revision: 2,
+    header: HEADER,
+    keep: 12,
+    events: [{ at: 6 }],
+    explaining: true,
+  });
+  assert.deepEqual(linesAt(changed, 12), linesAt(catchingUp(6), 12));
+  assert.deepEqual(linesAt(changed, 13), linesAt(changed, 12).slice(0, 4));
+});
