@@ -62,7 +62,7 @@ def pair(request: HttpRequest, left: str, right: str) -> HttpResponse:
     for slug in (left, right):
         if slug not in catalogue():
             raise Http404(slug)
-    found = read_pair(left, right, request.META["QUERY_STRING"])
+    found = read_pair(left, right, request.META["QUERY_STRING"], is_action=True)
     return render(request, "_partials/compare-faults.html", told(found))
 
 

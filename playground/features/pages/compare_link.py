@@ -102,8 +102,11 @@ def opens_on(left: str, right: str) -> dict[str, Any]:
     return accident_of(left, next(iter(shared_accidents(left, right)), NONE))
 
 
-def read_pair(left: str, right: str, query: str) -> Pair:
-    """The two runs of this query. A piece that neither side can take is left out and reported."""
+def read_pair(left: str, right: str, query: str, *, is_action: bool = False) -> Pair:
+    """The two runs of this query. A piece that neither side can take is left out and reported.
+
+    `is_action`: the page has written the query, so the report does not quote it.
+    """
     known = shared_accidents(left, right)
     parts = link_text.query_pieces(query)
     wanted, wrong = _pieces(parts)
@@ -126,8 +129,8 @@ def read_pair(left: str, right: str, query: str) -> Pair:
         (runs[0].scenario, runs[1].scenario),
         accident,
         tuple(_once([piece for piece in pieces if piece.taken])),
-        tuple((run.side, why.sentence) for run in runs for why in run.mishap),
-        _problem(wrong),
+        tuple((run.side, _in_words(why)) for run in runs for why in run.mishap),
+        _problem([(piece, why.of_action() if is_action else why) for piece, why in wrong]),
     )
 
 
@@ -242,8 +245,13 @@ def _settled(index: int, piece: Piece, runs: list[_Run]) -> Piece:
     taken = tuple(run.side for run in runs if index in run.texts)
     texts = [run.texts[index] for run in runs if index in run.texts]
     value = texts[0] if texts and piece.key == "do" else piece.value
-    refused = tuple((r.side, r.refused[index].sentence) for r in runs if index in r.refused)
+    refused = tuple((r.side, _in_words(r.refused[index])) for r in runs if index in r.refused)
     return piece._replace(value=value, taken=taken, refused=refused)
+
+
+def _in_words(refused: errors.Refused) -> str:
+    """It stands beside the fault's sentence, so it does not quote the fault."""
+    return f"{refused.reason}." if refused.reason else refused.sentence
 
 
 def _once(pieces: list[Piece]) -> list[Piece]:

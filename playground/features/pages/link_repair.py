@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Final, NamedTuple
 
 from protocols import Scenario, errors, link_text, parse
+from protocols.kernel.common.wording import quantity
 
 ATTEMPTS_MAX: Final = 64
 """Readings of one link, each a few milliseconds at most: a hostile link must not cost seconds."""
@@ -51,7 +52,9 @@ def with_fitting(scenario: Scenario, interventions: list[str]) -> tuple[Scenario
         return changed, problem
     first = next(iter(refusals.values()))
     dropped = [*refusals, *(problem.dropped if problem else ())]
-    return changed, Problem(first.code, first.sentence, first.hint, dropped)
+    count = quantity(len(dropped), "earlier change was", "earlier changes were")
+    because = f", because {first.reason}" if first.reason else ""
+    return changed, Problem(first.code, f"{count} left out{because}.", first.advice, dropped)
 
 
 def _pieces(query: str) -> list[str]:

@@ -273,7 +273,8 @@ def refusal(command_id: str, refused: errors.Refused) -> Down:
     """A refusal of the command with this id."""
     metrics.REFUSALS.labels(refused.code).inc()
     full = isinstance(refused, errors.LinkFull) or UNSET
-    return Down(refusal=Refusal(command_id, refused.code, refused.sentence, refused.hint, full))
+    told = refused.of_action()
+    return Down(refusal=Refusal(command_id, told.code, told.sentence, told.hint, full))
 
 
 def sized(frame: str | bytes | None) -> bytes:

@@ -11,15 +11,26 @@ from typing import Any, ClassVar, NamedTuple
 class Refused(Exception):
     """The user asked for something that is not possible; nothing has changed.
 
-    `sentence` says what was asked, `hint` what is allowed.
+    `sentence` says what was asked, `hint` what is allowed. If they quote an intervention as links
+    write it, the clause `reason` and the sentence `advice` say the same in plain words.
     """
 
     code: ClassVar[str] = "Refused"
 
-    def __init__(self, sentence: str, hint: str = "") -> None:
+    def __init__(
+        self, sentence: str, hint: str = "", *, reason: str = "", advice: str = ""
+    ) -> None:
         super().__init__(f"{sentence} {hint}".strip())
         self.sentence = sentence
         self.hint = hint
+        self.reason = reason
+        self.advice = advice
+
+    def of_action(self) -> Refused:
+        """The same refusal for a person who has acted on the page, and has written no link."""
+        if not self.reason:
+            return self
+        return type(self)(f"This change is not possible: {self.reason}.", self.advice)
 
 
 class Malformed(Refused):

@@ -7,6 +7,7 @@ supports the fault. A valid intervention may still have no effect in a run; that
 from __future__ import annotations
 
 from collections.abc import Hashable, Iterable
+from itertools import pairwise
 from typing import Any, Final
 
 from protocols.kernel.authoring.declarations import declared_in
@@ -16,13 +17,14 @@ from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.named_lie import lies_of, lies_of_role
 from protocols.kernel.authoring.parameter import whole_number
 from protocols.kernel.authoring.protocol import Protocol
-from protocols.kernel.authoring.seat import Place
+from protocols.kernel.authoring.seat import Place, name_in_sentence
 from protocols.kernel.authoring.strategy import person
 from protocols.kernel.common.errors import BadParameter, LinkFull, Malformed, NotEnabled
 from protocols.kernel.common.limits import interventions_max
 from protocols.kernel.common.names import name_parts
 from protocols.kernel.common.twins import identity
 from protocols.kernel.common.values import order, text
+from protocols.kernel.common.wording import listed
 from protocols.kernel.scenario import intervention as do
 
 MENU: Final[dict[str, AnyFault]] = {
@@ -45,6 +47,8 @@ MENU: Final[dict[str, AnyFault]] = {
     "wipe": HardwareFault.EMPTY_DISK,
     "clock": HardwareFault.CLOCK,
 }
+CHOOSE_AGAIN: Final = "Choose from what the page offers now."
+REMOVE_EARLIER: Final = "Remove the earlier change under “Faults” first."
 
 
 def legal(protocol: Protocol, wanted: do.Intervention) -> do.Intervention:  # noqa: C901 (one case each)
@@ -58,7 +62,8 @@ def legal(protocol: Protocol, wanted: do.Intervention) -> do.Intervention:  # no
         known = ", ".join(in_order(protocol.faults))
         twins = " Any node can be a traitor as twin:NODE:A/B@TICK." * (needed is Fault.TRAITOR)
         said = f"{wanted}: {protocol.title} has no “{needed}”."
-        raise NotEnabled(said, f"Its faults: {known}.{twins}")
+        reason = f"{protocol.title} has no such fault"
+        raise NotEnabled(said, f"Its faults: {known}.{twins}", reason=reason, advice=CHOOSE_AGAIN)
     places = protocol.places
     match wanted:
         case do.Drop(name) | do.Delay(name, _) | do.Deliver(name, _) | do.Copy(name, _):
@@ -77,7 +82,10 @@ def legal(protocol: Protocol, wanted: do.Intervention) -> do.Intervention:  # no
             _node(places, node, wanted)
             if end <= start:
                 raise Malformed(
-                    f"{wanted} ends before it begins.", "pause:NODE@FROM-TO, FROM < TO."
+                    f"{wanted} ends before it begins.",
+                    "pause:NODE@FROM-TO, FROM < TO.",
+                    reason="the pause would end before it begins",
+                    advice="Choose a later end.",
                 )
         case do.Traitor(node, strategy, _):
             _node(places, node, wanted)
@@ -128,8 +136,11 @@ def _named_lie(protocol: Protocol, wanted: do.Traitor | do.Say) -> do.Traitor | 
     where = f" in {kind.kind}" if kind else ""
     said = f"{seat.title} has no lie “{name}”{where}" if name else "only a named lie is possible"
     if allowed or strategies:
-        raise NotEnabled(f"{wanted}: {said}.", f"Allowed: {', '.join(allowed + strategies)}.")
-    raise NotEnabled(f"{wanted}: {said}.", f"It has none{where}. {_all_lies(protocol)}".rstrip())
+        hint = f"Allowed: {', '.join(allowed + strategies)}."
+    else:
+        hint = f"It has none{where}. {_all_lies(protocol)}".rstrip()
+    reason = f"{name_in_sentence(seat.title, seat.role)} cannot lie in this way"
+    raise NotEnabled(f"{wanted}: {said}.", hint, reason=reason, advice=CHOOSE_AGAIN)
 
 
 def _all_lies(protocol: Protocol) -> str:
@@ -143,18 +154,33 @@ def _all_lies(protocol: Protocol) -> str:
     return f"Allowed: {'; '.join(found)}." if found else ""
 
 
-def _known(what: str, name: str, allowed: Iterable[str], wanted: do.Intervention) -> None:
+def _unfit(wanted: do.Intervention, reason: str, hint: str) -> NotEnabled:
+    return NotEnabled(f"{wanted}: {reason}.", hint, reason=reason, advice=hint)
+
+
+def _known(
+    what: str,
+    name: str,
+    allowed: Iterable[str],
+    wanted: do.Intervention,
+    advice: str = CHOOSE_AGAIN,
+) -> None:
     names = list(allowed)
     if name not in names:
         hint = f"Known: {', '.join(names)}." if names else f"There is no {what} here."
-        raise NotEnabled(f"{wanted}: there is no {what} “{name}”.", hint)
+        said, reason = f"{wanted}: there is no {what} “{name}”.", f"the run has no such {what}"
+        raise NotEnabled(said, hint, reason=reason, advice=advice)
 
 
 def _node(places: dict[str, Place], node: str, wanted: do.Intervention) -> Place:
     if node not in places and identity(node) in places:
         said = f"{wanted}: only a request, timer, random choice or message can name “{node}”."
-        raise NotEnabled(said, f"Write {identity(node)}, which stands for both copies.")
-    _known("node", node, places, wanted)
+        hint = f"Write {identity(node)}, which stands for both copies."
+        reason = "it would apply to only one copy of a traitor"
+        raise NotEnabled(said, hint, reason=reason, advice="Choose the node itself.")
+    if node not in places:
+        titles = listed(place.seat.title for place in places.values())
+        _known("node", node, places, wanted, f"Its nodes are {titles}.")
     return places[node]
 
 
@@ -165,7 +191,7 @@ def _copy(places: dict[str, Place], copy: str, wanted: do.Intervention) -> Place
 
 def _twin(protocol: Protocol, wanted: do.Twin) -> do.Twin:
     if declared_in(type(protocol), Drawn):
-        raise NotEnabled(f"{wanted}: a drawn diagram has no traitors.", "Open a protocol.")
+        raise _unfit(wanted, "a drawn diagram has no traitors", "Open a protocol.")
     _, first, second = _groups(protocol.places, ((wanted.node,), *wanted.sides), True, wanted)
     return wanted._replace(sides=(first, second))
 
@@ -176,7 +202,7 @@ def _message(
     channel, kind, _ = name_parts(name)
     sender, receiver = channel.split("~")
     if _copy(places, sender, wanted) is _copy(places, receiver, wanted):
-        raise NotEnabled(f"{wanted}: a node sends nothing to itself.", "Two different nodes.")
+        raise _unfit(wanted, "a node sends nothing to itself", "Two different nodes.")
     kinds = {message.kind: message for message in protocol.messages}
     _known("message", kind, kinds, wanted)
     return kinds[kind]
@@ -190,7 +216,7 @@ def _lie(kind: type[Message], fields: do.Args, wanted: do.Intervention) -> do.Ar
         _known("field that can be lied about", name, domains, wanted)
         domain = domains[name]
         if domain.signed:
-            raise NotEnabled(f"{wanted}: {name} is signed.", "A signature can only be replayed.")
+            raise _unfit(wanted, f"{name} is signed", "A signature can only be replayed.")
         _known(f"value of {name}", value, map(text, domain.values), wanted)
     return tuple((f.name, said[f.name]) for f in kind.fields if f.name in said)
 
@@ -216,7 +242,11 @@ def _arguments(place: Place, request: str, args: do.Args, wanted: do.Interventio
     numbers = place.seat.role.handlers.requests[request].numbers
     if set(given) != set(declared):
         hint = f"Its arguments: {', '.join(declared) or 'none'}."
-        raise NotEnabled(f"{wanted} does not name each argument once.", hint)
+        said, reason = (
+            f"{wanted} does not name each argument once.",
+            "the request needs other values",
+        )
+        raise NotEnabled(said, hint, reason=reason, advice=CHOOSE_AGAIN)
     for name, value in args:
         if name in numbers and value not in declared[name]:
             _number(name, value, numbers[name], wanted)
@@ -229,12 +259,12 @@ def _number(name: str, value: str, allowed: range, wanted: do.Intervention) -> N
     try:
         whole_number(name, value, allowed[0], allowed[-1])
     except BadParameter as refused:
-        raise NotEnabled(f"{wanted}: {refused.sentence}", refused.hint) from None
+        raise _unfit(wanted, refused.sentence.removesuffix("."), refused.hint) from None
 
 
 def _same(sender: str, node: str, wanted: do.Intervention) -> None:
     if sender != node:
-        raise NotEnabled(f"{wanted}: {node} does not send that message.", "Name one of its own.")
+        raise _unfit(wanted, f"{node} does not send that message", "Name one of its own.")
 
 
 def _groups(
@@ -247,7 +277,8 @@ def _groups(
     for node in nodes:
         _node(places, node, wanted)
     if len(set(nodes)) != len(nodes):
-        raise NotEnabled(f"{wanted} names a node twice.", "Each node stands in one group.")
+        said, hint = f"{wanted} names a node twice.", "Each node stands in one group."
+        raise NotEnabled(said, hint, reason="it names a node twice", advice=hint)
     ordered = tuple(tuple(sorted(group, key=order)) for group in groups)
     return ordered if oneway else tuple(sorted(ordered, key=order))
 
@@ -257,22 +288,32 @@ def legal_together(wanted: Iterable[do.Intervention]) -> tuple[do.Intervention, 
     # By their text: a delay and a deliver of equal content are equal tuples, yet two things.
     by_text = {str(one): one for one in wanted}
     if len(by_text) > interventions_max:
-        raise LinkFull(f"{len(by_text)} interventions.", f"At most {interventions_max}.")
+        raise LinkFull(
+            f"{len(by_text)} interventions.",
+            f"At most {interventions_max}.",
+            reason=f"a run can have at most {interventions_max} faults, repairs and requests",
+            advice="Remove one, or start a new run.",
+        )
     ordered = tuple(by_text[written] for written in sorted(by_text))
-    if problem := _contradiction(one for one in ordered if not isinstance(one, do.Request)):
-        raise NotEnabled(problem, "Remove one of the two first.")
+    _refuse_contradictions(one for one in ordered if not isinstance(one, do.Request))
     return ordered
 
 
-def _contradiction(interventions: Iterable[do.Intervention]) -> str | None:
-    """Why these interventions cannot be in one scenario, or None."""
+def _refuse_contradictions(interventions: Iterable[do.Intervention]) -> None:
     held: dict[tuple[Any, ...], do.Intervention] = {}
     for one in interventions:
         for claim in _claims(one):
             if claim in held:
-                return f"{held[claim]} and {one} contradict each other."
+                said = f"{held[claim]} and {one} contradict each other."
+                raise _conflict(said, "it contradicts an earlier change")
             held[claim] = one
-    return _overlap([one for one in held.values() if isinstance(one, do.Pause)])
+    for one, two in pairwise(sorted(one for one in held.values() if isinstance(one, do.Pause))):
+        if one.node == two.node and two.at < one.until:
+            raise _conflict(f"{one} and {two} overlap.", "the node is already paused at that time")
+
+
+def _conflict(said: str, reason: str) -> NotEnabled:
+    return NotEnabled(said, "Remove one of the two first.", reason=reason, advice=REMOVE_EARLIER)
 
 
 def _claims(one: do.Intervention) -> list[tuple[Any, ...]]:
@@ -296,10 +337,3 @@ def _claims(one: do.Intervention) -> list[tuple[Any, ...]]:
             return [("pause", node, at)]
         case _:
             return []
-
-
-def _overlap(pauses: list[do.Pause]) -> str | None:
-    for one, two in zip(sorted(pauses), sorted(pauses)[1:], strict=False):
-        if one.node == two.node and two.at < one.until:
-            return f"{one} and {two} overlap."
-    return None

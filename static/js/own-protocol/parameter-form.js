@@ -38,7 +38,7 @@ export function createDescribedForm(stage, nearest) {
       element: el("p", { class: "row-refusal small", role: "status" }, `This number follows from “${label}”. Clear that field to choose another.`),
     }));
     const { scenario, problems } = await nearest(withChanges(plain.scenario, [], interventions));
-    const leftOut = problems.length > 0 ? [{ element: error(`Some faults or requests were left out. ${problems.join(" ")}`) }] : [];
+    const leftOut = problems.length > 0 ? [{ element: error("Some faults or requests were left out, because they do not fit the new values.") }] : [];
     return { scenario, messages: [...offers, ...notes, ...leftOut] };
   }
 }

@@ -44,7 +44,7 @@ def test_a_refused_action_does_not_take_later_ones_with_it(page, connection, is_
     for node in ("s2", "s1", "s3", "s4"):
         stage.head(node).press("x")
     connection.restore()
-    expect(page.locator("#toasts .toast-bad")).to_contain_text("there is no node “s9”")
+    expect(page.locator("#toasts .toast-bad")).to_contain_text("the run has no such node")
     for node in ("S2", "S3", "S4"):
         expect(page.locator("#account")).to_contain_text(f"{node} is down")
     assert crashed(stage) == ["s2", "s3", "s4"]

@@ -108,7 +108,7 @@ def test_what_only_one_side_knows_is_kept_there_and_told() -> None:
     assert pair.problem is None
     redelivery, crash = pair.pieces
     assert (redelivery.taken, crash.taken) == (("left",), ("right",))
-    assert crash.refused == (("left", "crash:worker@5: there is no node “worker”."),)
+    assert crash.refused == (("left", "the run has no such node."),)
     assert pair.scenarios[0].values["redelivery"] is True
 
 
@@ -185,7 +185,7 @@ def test_the_part_beside_the_pictures_is_always_an_answer(web: Client) -> None:
     assert "<html" not in text
     assert "Durable execution only" in text
     assert "Has no effect in Choreography" in text
-    assert 'data-problem="crash:worker@5: there is no node “worker”."' in text
+    assert 'data-problem="This change is not possible: the run has no such node."' in text
     assert 'data-remove="do=crash:worker@5"' in text
 
 

@@ -97,6 +97,8 @@ def test_changes_ride_along_and_those_that_no_longer_fit_are_told() -> None:
     answer = ask("n=4&do=traitor:6:flip&do=traitor:2:flip")
     assert shown(answer).endswith("&do=traitor:2:flip")
     assert answer.context["problem"]["dropped"] == ["do=traitor:6:flip"]
+    note = ">1 earlier change was left out, because the run has no such node.</p>"
+    assert note in answer.content.decode()
     assert answer.context["form"].changes == ["traitor:2:flip"]
 
 

@@ -222,3 +222,29 @@ def test_a_forgotten_run_is_simulated_again() -> None:
     talk.finish()
     assert talk.frames[0]["trace"]["keep"] == 0
     assert talk.page.events == wire_events(whole(f"{ORDERS}&do={ORDER}"))
+
+
+THREE_SERVERS = "raft/?n=3&until=5&do=pause:s1@2-9&do=delay:s1~s2.AppendEntries:3"
+
+
+@pytest.mark.parametrize(
+    ("change", "told"),
+    [
+        ("crash:s5@18", "the run has no such node. Its nodes are S1, S2 and S3."),
+        ("cut:s1/s4@3", "the run has no such node. Its nodes are S1, S2 and S3."),
+        ("drop:s1~s2.Prepare", "the run has no such message."),
+        ("fire:s1.lease.running@3", "the run has no such timer."),
+        ("request:s1:order@3", "the run has no such request."),
+        ("traitor:s1:silent@3", "S1 cannot lie in this way."),
+        ("pause:s1@4-12", "the node is already paused at that time. Remove the earlier"),
+        ("delay:s1~s2.AppendEntries:5", "it contradicts an earlier change. Remove the earlier"),
+    ],
+)
+def test_a_refused_action_is_not_told_in_the_syntax_of_links(change: str, told: str) -> None:
+    talk = Conversation()
+    talk.say(open={"scenario": THREE_SERVERS})
+    for command in ({"add": change}, {"open": {"scenario": f"{THREE_SERVERS}&do={change}"}}):
+        refusal = talk.say(**command)["refusal"]
+        said = f"{refusal['sentence']} {refusal['hint']}"
+        assert said.startswith(f"This change is not possible: {told}")
+        assert not {"@", "~"} & {*said}
