@@ -416,12 +416,24 @@ LATE_ORDER = (
 )
 
 
-@pytest.mark.parametrize(("link", "first", "served"), [(LATE_PBFT, 43, 87), (LATE_ORDER, 44, 79)])
-def test_a_wait_ends_when_the_client_is_served(link, first, served):
+COFFEE = "coffee-shop/?live=1&until=70"
+
+
+@pytest.mark.parametrize(
+    ("link", "first", "served"),
+    [
+        (LATE_PBFT, 43, 87),
+        (LATE_ORDER, 44, 60),
+        (f"{COFFEE}&do=crash:inventory@8&do=recover:inventory@29", 8, 33),
+        (f"{COFFEE}&do=crash:server@2&do=recover:server@22", 2, 34),
+    ],
+)
+def test_a_wait_ends_when_what_it_names_goes_on(link, first, served):
     run = Player(link).run
     account = account_of(run, len(run.events))
+    repaired = max(one.at for one in run.events if one.kind == "node-recovered")
     for now, word in [
-        (served - 1, f"Began to wait at tick {first}"),
+        *[(served - 1, f"Began to wait at tick {first}")] * (repaired < served),
         (served, f"Was waiting from tick {first} to {served}"),
         (run.events[-1].at, f"Was waiting from tick {first} to {served}"),
     ]:

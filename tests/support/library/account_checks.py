@@ -111,10 +111,9 @@ def check_violations_keep_their_causes(run):
 
 
 def check_waits_end_when_served(run):
-    """The tick at which the account ends a wait is one at which the wait is over.
+    """The account ends a wait when its obstacle goes, or when some node gets on after that.
 
-    If a node has waited ever since it got a request, that node stops waiting. Otherwise no
-    liveness property is pending.
+    If a node has waited ever since it got a request, the wait does not last beyond that node's.
     """
     lines = account_of(run, len(run.events)).at(run.events[-1].at).lines
     count = 0
@@ -125,8 +124,10 @@ def check_waits_end_when_served(run):
         blocked_until = next(one.end for one in episodes_of(run) if one.seq == line.seq)
         waits = _waits_after_requests(run)
         ends = [stop for start, stop in waits if start < blocked_until <= stop]
-        assert all(stop <= end for stop in ends), f"a request waits after tick {end}"
-        assert end in ends or not _pending_after(run, end), f"work is pending after tick {end}"
+        assert blocked_until <= end <= max(ends, default=end), f"it is not over at tick {end}"
+        in_tick = (number for number, event in enumerate(run.events) if event.at == end)
+        gets_on = any("waits" in run.beside(number) for number in in_tick)
+        assert end == blocked_until or gets_on or not _pending_after(run, end), f"at tick {end}"
     return count
 
 
