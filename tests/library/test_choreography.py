@@ -367,3 +367,10 @@ def test_free_play_shows_the_lost_event_and_redelivery_repairs_it():
     assert player.word == "Stuck" and "paid but never shipped" in player.situation["text"]
     assert player.situation["way_out"]["parameters"] == "redelivery=1"
     assert books(player.way_out().run) == DONE
+
+
+def test_an_unrelated_pause_does_not_interrupt_stuck():
+    faults = "do=drop:broker~inventory.PaymentProcessed&do=pause:notification@8-34"
+    player = Player(f"choreography/?redelivery=0&live=1&until=40&{faults}")
+    assert {word for at, word, _ in player.situations() if at >= 8} == {"Stuck"}
+    assert sum("tuck" in line for line in player.account) == 1

@@ -88,7 +88,9 @@ def situation(describe: Describe) -> DeclaredSituation:
     delivers the messages in flight and their replies on trial, without timeouts. It makes no trial
     if the way out has `extends_timeout`.
 
-    A wait does not end with the repair. It ends when the nodes that have waited since their request
-    return nothing from `waits_for`. Without such nodes, it ends when all liveness properties hold.
+    In the account, a wait ends when `waits_for` no longer names the nodes that were out of reach,
+    and at the latest when the request is served. If no node declares a wait, it ends at the repair.
+
+    During a pause, Parley also calls the method as if the pause had ended, and shows its Stuck.
     """
     return DeclaredSituation(describe)

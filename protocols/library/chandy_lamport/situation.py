@@ -33,14 +33,15 @@ def how_things_stand(protocol: ChandyLamport, view: NetworkView) -> str | Proble
     if complete_snapshot(view) or all(one.recorded is None for one in banks):
         return protocol.result_of(view)
     name = f"Snapshot {banks[0].instance}"
-    if _markers_move(view):
+    missed = [one for one in view.each(Bank) if _has_missed_a_marker(view, one, banks)]
+    if _markers_move(view) and not missed:
         return _progress(protocol, name, banks)
     if erased := _erased_after_completion(view, banks):
         lost = f"{nodes_with_verb(erased)} since lost a part, which was only in memory"
         said = f"All banks completed {name.lower()}, but {lost}."
         ids, sides = tuple(bank.id for bank in erased), field_of_each(erased, "recorded")
         return Problem("Lost", said, _new_snapshot(view, banks), ids, sides)
-    if missed := [one for one in view.each(Bank) if _has_missed_a_marker(view, one, banks)]:
+    if missed:
         why = f"{nodes_with_verb(missed)} missed a Marker, and no bank repeats it"
         kind = ("missed", *(one.id for one in missed))
         return Problem("Stuck", f"{name} cannot complete: {why}.", _new_snapshot(view, banks), kind)

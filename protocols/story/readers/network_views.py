@@ -46,7 +46,7 @@ class Moments:
         self._in_rounds = frozenset(past.states if self._rounds else ())  # before their last step
         self._nodes = {one: self._thawed(one) for one in past.states}
         self._outdated = True
-        self._was_idle = self._is_settled = False
+        self._was_idle = self._was_at_rest = self._is_settled = False
 
     def copy(self, past: Past) -> Self:
         """A copy that follows a copy of the past."""
@@ -84,12 +84,13 @@ class Moments:
         if event.state or (event.withheld and event.kind == "timer-fired"):
             self._refresh(event)
         self._outdated = self._outdated or traffic.is_read(event)
-        self._is_settled = bool(traffic.timers) and not (self._outdated or self._was_idle)
+        self._is_settled = bool(traffic.timers) and not (self._outdated or self._was_at_rest)
         if self._is_settled or not ends_step(events, number):
             return False
-        idle = self._is_idle()
-        changed = self._outdated or idle != self._was_idle
-        self.now, self._outdated, self._was_idle = event.at, False, idle
+        is_at_rest = self._is_at_rest()
+        changed = self._outdated or is_at_rest != self._was_at_rest
+        self.now, self._outdated, self._was_at_rest = event.at, False, is_at_rest
+        self._was_idle = is_at_rest and not self.past.paused
         return changed
 
     def outdate(self) -> None:
@@ -101,6 +102,13 @@ class Moments:
         past, idle = self.past, self._was_idle
         view = past.judged_view(self._nodes, idle=idle)
         return NetworkView(view, self.traffic, past.paused, broken, self.requested)
+
+    def resumed(self) -> Self:
+        """These moments as they would be if all pauses ended now. They must not read events."""
+        made = shallow_copy(self)
+        made.past, made._was_idle = shallow_copy(self.past), self._was_at_rest
+        made.past.paused = frozenset()
+        return made
 
     def with_one_copy(self, *, second: bool) -> NetworkView:
         """As `moment`, for code that expects no traitor: one copy of each twin is the node."""
@@ -124,9 +132,10 @@ class Moments:
         """Whether a node that runs has not handled its start yet."""
         return bool(self.past.unstarted - self.past.paused)
 
-    def _is_idle(self) -> bool:
+    def _is_at_rest(self) -> bool:
+        """Whether the nodes are idle, or would be if no node were paused."""
         past = self.past
-        busy = past.paused or past.unstarted or self._in_rounds - past.down
+        busy = past.unstarted or self._in_rounds - past.down
         return not busy and self.traffic.is_at_rest()
 
     def _read_rare(self, event: Event) -> None:

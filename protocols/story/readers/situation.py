@@ -178,13 +178,9 @@ class SituationReader:
         broken = self._broken() if self._violated else {}
         view = moments.moment(frozenset(broken))
         if not moments.is_starting:
-            is_unexpected = view.traitors and not moments.past.expects_traitors
-            try:
-                said = self._of_both_copies(view) if is_unexpected else [self._own(view)]
-            except (Exception, SystemExit) as error:
-                said, stopped = [None], {"stopped": stop_json(self._mistake(error))}
-            needs_trials = is_unexpected and not broken
-            self._stated = self._general(view, said) if needs_trials or not said[0] else said[0]
+            stopped = self._state(view)
+            if view.paused and not broken and _word(self._stated) in ("", "Waiting"):
+                self._stated = self._stuck_without_pauses() or self._stated
         stated = self._with_violations(self._stated, broken)
         if isinstance(stated, str) and events[number].kind == "run-ended" and not self._is_live:
             stated = self._at_end(stated, view, events)
@@ -201,6 +197,33 @@ class SituationReader:
             shown |= {"collusion": lies} if lies and not view.lost(Message) else {}
         changed, self.shown = shown != self.shown, shown
         return shown if changed else None
+
+    def _state(self, view: NetworkView) -> Json:
+        """Renews what is stated. Returns the JSON for a mistake in the protocol's method."""
+        stopped = {}
+        is_unexpected = view.traitors and not self._moments.past.expects_traitors
+        try:
+            said = self._of_both_copies(view) if is_unexpected else [self._own(view)]
+        except (Exception, SystemExit) as error:
+            said, stopped = [None], {"stopped": stop_json(self._mistake(error))}
+        needs_trials = is_unexpected and not view.broken
+        self._stated = self._general(view, said) if needs_trials or not said[0] else said[0]
+        return stopped
+
+    def _stuck_without_pauses(self) -> Problem | None:
+        """A run that would be stuck if its pauses ended now does not wait for their end."""
+        resumed = shallow_copy(self)
+        resumed._moments = self._moments.resumed()
+        view = resumed._moments.moment()
+        if not view.idle and (self._declared is None or self._moments.past.twins):
+            return None  # a trial of a run that goes on costs too much for each step
+        with muted(type(self._protocol)):
+            resumed._state(view)  # the run reports a mistake if it gets there
+        stated = resumed._stated
+        if not (isinstance(stated, Problem) and stated.word == "Stuck"):
+            return None
+        # Its interventions might need a paused node, so the causes give the button.
+        return stated._replace(way_out=None) if stated.way_out and stated.way_out.do else stated
 
     def _own(self, view: NetworkView) -> str | Problem | None:
         if self._declared is None:
