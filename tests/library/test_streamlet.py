@@ -105,9 +105,17 @@ def test_a_network_that_is_slower_than_the_epochs_is_stuck():
 
 @pytest.mark.slow
 def test_no_message_seems_to_end_a_wait_that_short_epochs_cause():
-    player = Player("streamlet/?n=4&epoch_ticks=4&endless=1&net=1-6&seed=2&live=1&until=130")
+    player = Player("streamlet/?n=4&epoch_ticks=4&endless=1&net=3&seed=2&live=1&until=130")
     assert player.word == "Stuck"
     assert not [text for *_, text in player.situations() if "on its way" in text]
+
+
+@pytest.mark.slow
+def test_with_random_delays_the_situation_says_only_what_has_happened():
+    player = Player("streamlet/?epoch_ticks=4&endless=1&live=1&seed=8&net=1-4&until=64")
+    assert player.situation["text"].startswith("No block of the last 17 epochs is final.")
+    assert "finalised block 16a" in player.wait(8).situation["text"]
+    assert not any(word for _, word, _ in player.situations())
 
 
 def test_the_comparison_table_states_the_rule_of_three_epochs():

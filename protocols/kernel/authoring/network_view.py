@@ -55,6 +55,8 @@ class Traffic(typing.Protocol):
     @property
     def delays(self) -> tuple[int, int]: ...
     @property
+    def is_random(self) -> bool: ...
+    @property
     def former_liars(self) -> frozenset[str | None]: ...
     @property
     def flights(self) -> Mapping[str | None, Any]: ...
@@ -97,6 +99,14 @@ class NetworkView(View):
     def delays(self) -> tuple[int, int]:
         """The network's shortest and longest delay, in ticks."""
         return self._traffic.delays
+
+    @property
+    def is_random(self) -> bool:
+        """Whether delays vary, a message was lost at random, or a traitor lies at random.
+
+        Attempts that have failed so far may then still succeed, so they are no reason for Stuck.
+        """
+        return self._traffic.is_random
 
     @property
     def liars(self) -> frozenset[str]:

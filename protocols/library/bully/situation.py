@@ -133,7 +133,7 @@ def _withheld_announcements(view: NetworkView) -> list[SentLie[Coordinator]]:
     return [one for one in view.lies(Coordinator) if one.fate == "withheld" and one.goes_on]
 
 
-def _missing_announcement(view: NetworkView, running: list[Peer]) -> Problem | None:
+def _missing_announcement(view: NetworkView, running: list[Peer]) -> str | Problem | None:
     """A node that gets an Ok but no announcement never ends its election."""
     withheld = _withheld_announcements(view)
     if not (withheld and running and running[-1].id == running[-1].leader == withheld[0].sender):
@@ -145,7 +145,8 @@ def _missing_announcement(view: NetworkView, running: list[Peer]) -> Problem | N
         return None
     get = nodes_with_verb(waiting, "gets", "get")
     said = f"{get} an Ok but no announcement from {running[-1].title}, so the election restarts."
-    return Problem("Stuck", said, kind="unannounced")
+    # If an Ok is lost or late by chance, the node wins its election.
+    return said if view.is_random else Problem("Stuck", said, kind="unannounced")
 
 
 def _apart(protocol: Bully, view: NetworkView, running: list[Peer]) -> list[Peer]:

@@ -27,7 +27,7 @@ def how_things_stand(protocol: CasperFfg, view: NetworkView) -> str | Problem:
             return Problem("Stuck", f"Epoch {protocol.epochs} was the last one. {missing}")
         return _progress(protocol, view)
     behind = cut_off(view) if protocol.endless else None
-    hindered = _too_little_stake(protocol, view) or behind or _stalled(protocol, view)
+    hindered = _too_little_stake(protocol, view) or behind or _stalled(view)
     if isinstance(hindered, Problem) and running and not protocol.endless:
         # With a final checkpoint everywhere, the last epoch ends the run well without a repair.
         return hindered if nothing_final(view) else hindered.sentence
@@ -50,15 +50,12 @@ def _too_little_stake(protocol: CasperFfg, view: NetworkView) -> str | Problem |
     return Problem("Waiting", said, view.repair(view.nodes, heal=True))
 
 
-def _stalled(protocol: CasperFfg, view: NetworkView) -> str | Problem | None:
-    """Says that nothing becomes final. This is no Problem if it may be bad luck with the delays."""
+def _stalled(view: NetworkView) -> str | Problem | None:
     if not has_stalled(view):
         return None
-    delay_min, delay_max = view.delays
-    if delay_min < delay_max and 2 * delay_min <= protocol.epoch_ticks and not view.traitors:
-        return "No checkpoint has become final for many epochs: too few equal votes arrive in time."
+    so_far = "No checkpoint has become final for many epochs: too few equal votes arrive in time."
     said = "Nothing more becomes final: too few equal, valid votes lead from one epoch to the next."
-    return until_repaired(view, said)
+    return until_repaired(view, said, so_far)
 
 
 def _progress(protocol: CasperFfg, view: NetworkView) -> str:

@@ -100,7 +100,7 @@ def _unnoticed(
 
 def _never_resent(
     protocol: ChainReplication, view: NetworkView, chain: list[Server]
-) -> Problem | None:
+) -> str | Problem | None:
     """With the bug, no repair brings a successor the update that it has missed."""
     if not protocol.mutated("hands-on-once"):
         return None
@@ -108,14 +108,23 @@ def _never_resent(
     for one, after in pairwise(chain):
         for entry in one.sent if after.chain and not view.in_flight(State) else ():
             if entry not in after.history and (after.id, entry) not in on_the_way:
-                said = f"{after.title} never gets update {value_of(entry)}: {one.title} "
-                return Problem("Stuck", f"{said}does not send it again.", kind="no update")
+                return _missed_update(view, one, after, entry)
     return None
+
+
+def _missed_update(
+    view: NetworkView, sender: Server, receiver: Server, entry: str, way_out: WayOut | None = None
+) -> str | Problem:
+    """If heartbeats are lost or late by chance, the master may still remove one of the two."""
+    update, why = f"update {value_of(entry)}", f"{sender.title} does not send it again"
+    if view.is_random:
+        return f"{receiver.title} has missed {update}, and {why} unless the chain changes."
+    return Problem("Stuck", f"{receiver.title} never gets {update}: {why}.", way_out, "no update")
 
 
 def _blocked(
     protocol: ChainReplication, view: NetworkView, master: Master, chain: list[Server]
-) -> Problem | None:
+) -> str | Problem | None:
     """Only a client with a request waits, or a server that lacks an Ack or the history."""
     clients = [one for one in view.each(Client) if one.doing]
     if not protocol.rejoin and (problem := _not_repeated(view, clients)):
@@ -232,11 +241,13 @@ def _settled(
     return as_far_as_fits(said, "A new update would have to wait.")
 
 
-def _not_repeated(view: NetworkView, clients: list[Client]) -> Problem | None:
+def _not_repeated(view: NetworkView, clients: list[Client]) -> str | Problem | None:
     """Without “Rejoin”, the links must be reliable."""
     for client in clients:
         for sender, _, message, _ in view.lost(Reply):
             if message.entry == client.doing and sender in client.chain[-1:]:
+                if view.is_random:  # as in `_missed_update`
+                    return f"{client.title} has missed its reply, and has got no other so far."
                 said = f"{client.title} never gets its reply: no server replies again."
                 return Problem("Stuck", said, REJOIN, "no reply")
     for sender, receiver, update, _ in view.lost(Update):
@@ -244,8 +255,7 @@ def _not_repeated(view: NetworkView, clients: list[Client]) -> Problem | None:
         is_awaited = isinstance(one, Server) and update.entry in one.sent
         is_missing = after.chain and update.entry not in after.history
         if is_awaited and is_missing and receiver in view.get(sender, Server).chain:
-            said = f"{after.title} never gets update {value_of(update.entry)}: {one.title} "
-            return Problem("Stuck", f"{said}does not send it again.", REJOIN, "no update")
+            return _missed_update(view, view.get(sender, Server), after, update.entry, REJOIN)
     return None
 
 

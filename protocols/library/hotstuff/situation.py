@@ -188,22 +188,27 @@ def _too_few_honest(protocol: HotStuff, view: NetworkView) -> Problem | None:
 
 def _stopped_by_traitors(
     protocol: HotStuff, view: NetworkView, *, is_blocked: bool
-) -> Problem | None:
+) -> str | Problem | None:
     """A traitor may also lead its views correctly, so this counts only after views have failed."""
     if not (liars := view.liars):
         return None
     busy = [one for one in view.honest(EndlessReplica) if one.is_busy()]
     failed, needed = max((one.failed for one in busy), default=0), _leaders_needed(protocol)
     # A traitor's block also spreads the last certificate, so one honest leader less may do.
-    is_hopeless = (failed or is_blocked) and not _in_a_row(protocol, needed - 1, liars)
+    has_failed = failed >= STALLED_VIEWS or is_blocked
+    is_hopeless = has_failed and not _in_a_row(protocol, needed - 1, liars)
     # Of three replicas, the traitor is in every row of leaders, also while blocks are committed.
     is_hopeless = is_hopeless and not protocol.too_few
     # A traitor that collects votes and passes on no certificate makes the next view fail too.
     enough = needed + (protocol.votes == SAME)
     has_stalled = failed >= STALLED_VIEWS and not _in_a_row(protocol, enough, liars)
-    are_too_many = len(liars) > protocol.f and (is_blocked or failed >= STALLED_VIEWS)
+    are_too_many = len(liars) > protocol.f and has_failed
     if not (busy and (is_hopeless or has_stalled or are_too_many)):
         return None
+    if view.is_random:
+        return (
+            None if is_blocked else "Views have failed, and no further block is committed so far."
+        )
     if not (is_hopeless or are_too_many):
         needs = f"With a traitor, a commit may need {enough} honest leaders in a row."
         return Problem("Waiting", f"Several views have failed. {needs}")

@@ -49,14 +49,15 @@ def _too_few_connected(protocol: Mysticeti, view: NetworkView) -> Problem | None
     return blocked if blocked and min(senders) < protocol.quorum else None
 
 
-def _without_quorum(protocol: Mysticeti, view: NetworkView) -> Problem | None:
+def _without_quorum(protocol: Mysticeti, view: NetworkView) -> str | Problem | None:
     """Enough validators run, but traitors withhold blocks, or parents cannot be fetched."""
     honest = view.up(Validator)
     is_repeating = {one.repeats for one in honest} == {STALLED_REPEATS}
     if not (is_repeating and view.blocked("", None, view.honest(Validator), protocol.quorum)):
         return None
     needed = f"valid blocks from {protocol.quorum} of {protocol.n} validators are needed"
-    return until_repaired(view, f"No new round can be completed: {needed}.")
+    so_far = f"The round has not been completed so far: {needed}."
+    return until_repaired(view, f"No new round can be completed: {needed}.", so_far)
 
 
 def _left_behind(view: NetworkView) -> Problem | None:
@@ -68,12 +69,15 @@ def _left_behind(view: NetworkView) -> Problem | None:
     return problem if max(rounds) - min(rounds) > 1 else None
 
 
-def _stalled(view: NetworkView) -> Problem | None:
+def _stalled(view: NetworkView) -> str | Problem | None:
     said = "The order does not grow, because too few leader blocks get enough certificates."
     if not has_stalled(view):
         return None
     may_end = any(one.backoff_ticks() for one in view.up(Validator) if not one.repeats)
-    return None if may_end else until_repaired(view, said)
+    so_far = (
+        "The order has not grown for many rounds: too few leader blocks got enough certificates."
+    )
+    return None if may_end else until_repaired(view, said, so_far)
 
 
 def _order_in_words(protocol: Mysticeti, view: NetworkView) -> str:

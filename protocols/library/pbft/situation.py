@@ -177,12 +177,14 @@ def _no_result(view: NetworkView, op: str) -> str:
     return f"The Client gets no result for operation {op}."
 
 
-def _stopped_by_traitors(protocol: PBFT, view: NetworkView, op: str) -> Problem | None:
+def _stopped_by_traitors(protocol: PBFT, view: NetworkView, op: str) -> str | Problem | None:
     has_stalled = _has_stalled(view, view.get(CLIENT, Client))
     is_own_fault = CLIENT in view.traitors and (has_stalled or not _is_requested(view, op))
-    if is_own_fault or (len(view.traitors) > protocol.f and has_stalled):
-        return Problem("Stuck", _no_result(view, op))
-    return None
+    if not (is_own_fault or (len(view.traitors) > protocol.f and has_stalled)):
+        return None
+    if view.is_random and not view.idle:
+        return f"The Client has got no result for operation {op} so far."
+    return Problem("Stuck", _no_result(view, op))
 
 
 def _is_requested(view: NetworkView, op: str) -> bool:

@@ -49,7 +49,7 @@ def _may_notarise(protocol: Streamlet, view: NetworkView) -> bool:
     return False
 
 
-def _stalled(protocol: Streamlet, view: NetworkView) -> Problem | None:
+def _stalled(protocol: Streamlet, view: NetworkView) -> str | Problem | None:
     if not has_stalled(view):
         return None
     said = "No further block becomes final: no three consecutive epochs extend a notarised chain."
@@ -58,7 +58,11 @@ def _stalled(protocol: Streamlet, view: NetworkView) -> Problem | None:
         "Make the epochs longer", parameters=f"epoch_ticks={ticks}", extends_timeout=True
     )
     may_help = not (view.traitors or view.lost(Vote)) and ticks > protocol.epoch_ticks
-    return until_repaired(view, said, longer if may_help else None)
+    ahead = furthest(view)
+    epochs = ahead.epoch - max(map(epoch_of, ahead.final[-1:]), default=0)
+    needed = "That needs notarised blocks of three consecutive epochs."
+    so_far = f"No block of the last {epochs} epochs is final. {needed}"
+    return until_repaired(view, said, so_far, longer if may_help else None)
 
 
 def _chain_in_words(view: NetworkView) -> str:

@@ -167,12 +167,14 @@ def _after_last_round(
 
 def _stopped_by_traitors(
     protocol: Tendermint, view: NetworkView, undecided: list[Validator]
-) -> Problem | None:
+) -> str | Problem | None:
     """Traitors may also vote honestly, so this counts only after they have cost several rounds."""
     if len(view.traitors) <= protocol.f:
         return None
     if not (undecided and (view.idle or all(one.round >= protocol.size for one in undecided))):
         return None
+    if view.is_random and not view.idle:
+        return f"So far, no new block has got the {protocol.quorum} equal votes that it needs."
     return Problem("Stuck", f"No new block gets the {protocol.quorum} equal votes that it needs.")
 
 

@@ -115,7 +115,9 @@ def _with_regeneration(protocol: TokenRing, view: NetworkView) -> WayOut:
 def _skipped_for_ever(protocol: TokenRing, view: NetworkView, places: list[str]) -> list[Station]:
     """The waiting nodes outside the token's route. Only a restart or a token timeout rejoins."""
     may_change = view.down or view.paused or view.partitioned
-    if not protocol.ack or protocol.regeneration or may_change:
+    # Each further Ack that is lost or late changes the route.
+    may_miss_ack = view.is_random or 2 * view.delays[1] > protocol.t_ack
+    if not protocol.ack or protocol.regeneration or may_change or may_miss_ack:
         return []
     route = {one.sender for kind in (Member, Ack) for one in view.in_flight(kind)}
     for place in places:

@@ -8,7 +8,7 @@ from typing import Any, Final, Self
 
 from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.network_view import Sent, SentLie
-from protocols.kernel.authoring.strategy import person
+from protocols.kernel.authoring.strategy import person, random
 from protocols.kernel.common.event_kinds import TIMER_ENDS
 from protocols.kernel.common.names import name_parts
 from protocols.kernel.common.twins import identity, second_copy
@@ -49,6 +49,8 @@ class Traffic:
         self._lies: dict[tuple[Any, ...], tuple[str | None, SentLie[Any]]] = {}  # with names
         self._lying = frozenset[str | None]()
         self.former_liars = frozenset[str | None]()  # traitors that have stopped lying
+        self._random_liars = frozenset[str | None]()
+        self._has_lost_at_random = False
         self._latest: dict[tuple[Any, ...], Any] = {}  # name, for each channel, timer and choice
 
     def copy(self) -> Self:
@@ -124,6 +126,7 @@ class Traffic:
                 key = (event.sender, event.receiver, type(event.body))
                 self._dropped.pop(key, None)
                 self._dropped[key] = self._as_sent(event)
+                self._has_lost_at_random |= event.by == "loss"
             case "message-duplicated":
                 self._depart(event)
             case "message-withheld":
@@ -132,7 +135,10 @@ class Traffic:
                 name = dict(event.more)["coin"]
                 self._latest[name_parts(name)[:2]] = name
             case "node-turned" if not sides_of(event):
-                lies = dict(event.more)["strategy"] != person.__name__
+                strategy = dict(event.more)["strategy"]
+                lies = strategy != person.__name__
+                self._random_liars -= {event.node}
+                self._random_liars |= {event.node} if strategy == random.__name__ else set()
                 have_lied = self.former_liars | self._lying
                 self._lying = self._lying | {event.node} if lies else self._lying - {event.node}
                 self.former_liars = have_lied - self._lying
@@ -146,6 +152,12 @@ class Traffic:
                 self.cut = self.held = frozenset()
         if event.node is None:
             self.blocked = self.cut | self.held
+
+    @property
+    def is_random(self) -> bool:
+        """Whether delays vary, a message was lost at random, or a traitor lies at random."""
+        shortest, longest = self.delays
+        return shortest < longest or self._has_lost_at_random or bool(self._random_liars)
 
     def is_at_rest(self) -> bool:
         """Whether no timer is set, and every message in flight is held back."""

@@ -99,7 +99,7 @@ class _DeliveryTrial:
         """Delivers nothing yet."""
         self._view, self._real = view, view._traffic
         self.blocked = frozenset() if is_healed else self._real.blocked
-        self.delays = self._real.delays
+        self.delays, self.is_random = self._real.delays, self._real.is_random
         self.former_liars = self._real.former_liars
         self.is_outdated = True
         self._was_idle = False

@@ -42,7 +42,8 @@ def general_situation(
         return what, Verdict()
     question = (disturbances, view.idle, *missing)
     verdict = known if known.question == question else Verdict(question, *_tried(moments, view))
-    if not verdict.is_blocked:
+    # A trial has other delays and coins than the run, so only idle nodes are stuck for certain.
+    if not verdict.is_blocked or not (verdict.way_out or view.idle):
         return what, verdict
     return Problem("Waiting" if verdict.way_out else "Stuck", what, verdict.way_out), verdict
 

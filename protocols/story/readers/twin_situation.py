@@ -61,7 +61,10 @@ def twin_situation(
     elif view.idle or not protocol.rounds():  # a trial has no rounds
         offered = own.way_out if own and own.word == "Waiting" else None
         known = _outlook(moments, view, (disturbances, view.idle, view.paused), known, offered)
-        if known.word:
+        is_like_trial = not view.is_random and view.delays == protocol.network[:2]
+        if known.word == "Stuck" and not (view.idle or is_like_trial):
+            word = ""  # with other delays and losses than the trial, the run may go on
+        elif known.word:
             word = known.word if moments.now >= known.since or own else ""
         elif not (view.paused and word == "Waiting"):  # a trial has no pauses
             word = ""

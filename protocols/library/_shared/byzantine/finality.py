@@ -150,10 +150,19 @@ def cut_off(view: NetworkView) -> Problem | None:
     return Problem("Waiting", said, view.repair(heal=True), f"behind {behind[0].id}")
 
 
-def until_repaired(view: NetworkView, said: str, otherwise: WayOut | None = None) -> Problem:
-    """Nothing becomes final. `otherwise` is the way out if no fault can be repaired."""
+def until_repaired(
+    view: NetworkView, said: str, so_far: str, otherwise: WayOut | None = None
+) -> str | Problem:
+    """Nothing has become final for long. If that may be bad luck, `so_far` predicts nothing.
+
+    `otherwise` is the way out if no fault can be repaired.
+    """
+    if view.is_random:
+        return so_far
     repair = view.repair(view.nodes, heal=True)
-    return Problem("Waiting" if repair else "Stuck", said, repair or otherwise, "stalled")
+    return Problem(
+        "Waiting" if repair or view.paused else "Stuck", said, repair or otherwise, "stalled"
+    )
 
 
 def cut_in_halves(view: NetworkView) -> list[str]:
