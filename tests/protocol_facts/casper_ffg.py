@@ -2,7 +2,7 @@
 
 from tests.support.campaigns.checks import NEW_REQUEST
 from tests.support.campaigns.stalls import loss_without
-from tests.support.library.served import honest_states
+from tests.support.library.served import has_finalised_more, honest_states
 from tests.support.protocol_facts import Facts, Progress, Stall
 
 
@@ -20,6 +20,7 @@ FACTS = Facts(
         {"traitor": "traitors have a third of the stake"},
         takes_requests=False,
     ),
+    goes_on=has_finalised_more,
     stalls=(
         Stall(
             (), "The bounded version has a last round, and no catch-up.", loss_without("endless")

@@ -11,8 +11,21 @@ def has_recorded(run, tick):
     return is_complete and recorded == set(run.scenario.protocol.places)
 
 
+def all_banks_complete(before, after):
+    """The liveness property leaves out the banks that are down, but a snapshot needs them."""
+
+    def is_complete(banks):
+        done = [one for one in banks.values() if one.recorded is not None and not one.awaited]
+        return (
+            bool(done) and [one.instance for one in done] == [done[0].instance] * done[0].protocol.n
+        )
+
+    return is_complete(after) and not is_complete(before)
+
+
 FACTS = Facts(
     progress=Progress(has_recorded, settles_in=40),
+    goes_on=all_banks_complete,
     counts_quorum=True,
     often_loses=True,
     unreached=(

@@ -2,7 +2,7 @@
 
 from tests.support.campaigns.checks import NEW_REQUEST
 from tests.support.campaigns.stalls import loss_without
-from tests.support.library.served import honest_states
+from tests.support.library.served import has_finalised_more, honest_states
 from tests.support.protocol_facts import Facts, Progress, Stall
 
 
@@ -15,6 +15,7 @@ FACTS = Facts(
     progress=Progress(
         order_has_grown, {"traitor": "more than f validators lie"}, 40, takes_requests=False
     ),
+    goes_on=has_finalised_more,
     stalls=(
         Stall(
             (), "The bounded version has a last round, and no catch-up.", loss_without("endless")

@@ -15,6 +15,7 @@ def all_members_are_alive(run, tick):
 FACTS = Facts(
     progress=Progress(all_members_are_alive, settles_in=90, takes_requests=False),
     stalls=(Stall((), "A node that was declared dead stays out.", loss_without("rejoin")),),
+    goes_on=lambda before, after: any(before[one].dead() - after[one].dead() for one in before),
     unreached=(
         Unreached(
             "Member.on_ack_timeout",

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from protocols import Run
-from protocols.kernel import View
+from protocols.kernel import Node, View
 
 FOLDER = Path(__file__).parents[1] / "protocol_facts"
 
@@ -82,6 +82,9 @@ class Facts:
     """Why no fault leads to Waiting or Stuck. A protocol with `rounds()` needs no reason."""
     gives_up_in: tuple[str, ...] = ()
     """The fields that a timeout changes when it gives up on a request, and so ends a wait."""
+    goes_on: Callable[[Mapping[str, Node], Mapping[str, Node]], bool] | None = None
+    """Whether the running honest nodes have done what Stuck rules out, given then and later. By
+    default, Stuck rules out that all liveness properties are reached, or all waits end."""
     counts_indirectly: str = ""
     """Why a quorum may have a node from which the counting node has received no message."""
     judged_by_twins: Mapping[str, str] = field(default_factory=dict)

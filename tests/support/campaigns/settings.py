@@ -22,11 +22,11 @@ def free_play(slug: str) -> Scenario:
     usual = protocols.parse(protocols.describe(slug)["free_play"])
     if not usual.protocol.budget().nothing:
         return usual
-    others = (_changed(usual, {one.name: one.default}) for one in usual.protocol.parameters)
+    others = (changed(usual, {one.name: one.default}) for one in usual.protocol.parameters)
     return usual._replace(protocol=next(one for one in others if one and not one.budget().nothing))
 
 
-def _changed(usual, values):
+def changed(usual, values):
     """None if the protocol refuses them."""
     try:
         return type(usual.protocol)(**usual.values | values)
@@ -38,7 +38,7 @@ def _roles(protocol):
     return Counter(place.seat.role for place in protocol.places.values())
 
 
-def _near_value(parameter, usual, rng):
+def near_value(parameter, usual, rng):
     if parameter.type == "int":
         lowest = max(parameter.lo, usual * 2 // 3 if usual > 5 else 0)
         highest = min(parameter.hi, max(usual + 2, usual * rng.choice((1, 2, 3))))
@@ -48,19 +48,19 @@ def _near_value(parameter, usual, rng):
 
 def _any_value(parameter, usual, rng):
     if parameter.type != "int":
-        return _near_value(parameter, usual, rng)
+        return near_value(parameter, usual, rng)
     highest = min(parameter.hi, parameter.lo + rng.choice((2, 8, 60)))
     return rng.randint(parameter.lo, highest)
 
 
-def _with_guarantees(slug, fixed, share, rng, value_of=_near_value):
+def _with_guarantees(slug, fixed, share, rng, value_of=near_value):
     """Each parameter changes with the chance `share`, which grows while nothing is guaranteed."""
     usual = free_play(slug)
     free = [one for one in usual.protocol.parameters if one.name != "mutation"]
     for draw in range(DRAWS_MAX):
         chosen = [one for one in free if rng.random() < share + draw / DRAWS_MAX]
         values = {one.name: value_of(one, usual.values[one.name], rng) for one in chosen}
-        made = _changed(usual, values | fixed)
+        made = changed(usual, values | fixed)
         if made and len(made.places) <= NODES_MAX:
             budget = made.budget()
             if not budget.nothing and (budget.delay is None or budget.delay >= usual.network.hi):
@@ -77,7 +77,7 @@ def cluster_sizes(slug: str) -> tuple[dict, dict]:
     for role, _ in roles.most_common():
         for one in numbers:
             values = (usual.values[one.name] + step for step in (1, 2, -1))
-            near = (_changed(usual, {one.name: n}) for n in values if one.lo <= n <= one.hi)
+            near = (changed(usual, {one.name: n}) for n in values if one.lo <= n <= one.hi)
             if any(made and _roles(made)[role] != roles[role] for made in near):
                 return _sizes_by(slug, one, role)
     return {}, {}

@@ -39,6 +39,10 @@ def honest_states(run):
     return {node: one["state"] for node, one in run.report()["nodes"].items() if node not in away}
 
 
+def has_finalised_more(before, after):
+    return any(after[name].final_count > node.final_count for name, node in before.items())
+
+
 def changes_by_request(run, tick):
     made = [one for one in run.events if one.kind == "request-made" and one.at == tick]
     return dict(made[-1].state) if made else None

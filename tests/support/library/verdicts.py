@@ -14,6 +14,7 @@ from typing import NamedTuple
 
 import protocols
 from protocols import Fault, Refused, Run, Scenario
+from protocols.kernel.authoring.named_lie import lies_of_role
 from protocols.kernel.scenario.intervention import FireRunning, kind_of
 from protocols.kernel.simulation.simulation import Simulation
 from protocols.story.facts.violations import is_only_pending
@@ -63,11 +64,20 @@ def _disturbed_free_play(slug: str, rng: Random) -> Run:
     scenario = scenario._replace(seed=rng.randrange(1, 1_000), until=rng.choice((1, 3, 8, 20)))
     if rng.random() < 0.3:
         scenario = scenario._replace(network=scenario.network._replace(hi=scenario.network.hi + 2))
+    return with_random_steps(
+        scenario, rng.choices(possible_steps(scenario), k=rng.randint(1, 6)), rng
+    )
+
+
+def possible_steps(scenario: Scenario) -> list[str]:
     faults = {None, *scenario.protocol.faults}
-    possible = [step for step in STEPS if NEEDED_FAULT.get(step) in faults]
-    steps = rng.choices(possible, k=rng.randint(1, 6))
+    return [step for step in STEPS if NEEDED_FAULT.get(step) in faults]
+
+
+def with_random_steps(scenario: Scenario, steps: list[str], rng: Random) -> Run:
+    """Takes these steps one after the other, from the end of the live scenario."""
     if scenario.until > 3:
-        steps.insert(0, "request")
+        steps = ["request", *steps]
     run = Run(scenario).finish()
     for step in steps:
         scenario = run.scenario
@@ -94,6 +104,8 @@ def _interventions_for(step: str, run: Run, rng: Random) -> list[str]:
         return [f"{rng.choice(repairs)}@{tick}"] if repairs else []
     if step == "crash":
         return [f"crash:{nodes[0]}@{tick}"]
+    if step in ("lie", "twin"):
+        return [f"{one}@{tick}" for one in _betrayal(step, protocol, nodes, rng)]
     if step == "pause":
         return [f"pause:{nodes[0]}@{tick}-{tick + rng.choice((5, 20, 300))}"]
     if step in ("cut", "hold"):
@@ -111,6 +123,16 @@ def _interventions_for(step: str, run: Run, rng: Random) -> list[str]:
     if step == "delay":
         return [f"delay:{send.message}:{rng.randint(2, 20)}"]
     return [f"drop:{send.message}"]
+
+
+def _betrayal(step: str, protocol, nodes: list[str], rng: Random) -> list[str]:
+    """The first of the nodes becomes a traitor."""
+    if step == "twin":
+        size = rng.randint(1, len(nodes) - 1)
+        return [f"twin:{nodes[0]}:{','.join(nodes[1:size])}/{','.join(nodes[size:])}"]
+    lies = lies_of_role(type(protocol), protocol.places[nodes[0]].seat.role)
+    names = [*protocol.strategies(), *lies]
+    return [f"traitor:{nodes[0]}:{rng.choice(names)}"] if names else []
 
 
 def _repairs(protocol, world) -> list[str]:
@@ -134,11 +156,12 @@ class Shown(NamedTuple):
 class Follower:
     """Simulates a scenario and reads only its situations, which is much faster than a Run.
 
-    `shown` has the situations since the last intervention or end of a pause.
+    `shown` has the situations since the last intervention or end of a pause. `words` has all
+    that have changed the first word.
     """
 
     def __init__(self, scenario: Scenario) -> None:
-        self.scenario, self.shown = scenario, []
+        self.scenario, self.shown, self.words = scenario, [], ()
         self._simulation = Simulation(scenario._replace(until=0))
         past = Past(self._simulation.live.machine)
         past.keep_no_messages()
@@ -202,6 +225,9 @@ class Follower:
         assert "stopped" not in reader.shown, f"{self.link(event.at)}\n{reader.shown}"
         if moments.is_starting:  # the situation is renewed only after the start
             return
+        if not self.words or self.words[-1].word != reader.shown["word"]:
+            shown = Shown(event.at, reader.shown["word"], reader.shown["text"], self._gives_up)
+            self.words += (shown,)
         if self._is_disturbed:
             self.shown = []
         if has_changed or self._is_disturbed:
@@ -214,7 +240,7 @@ def _comes_from_outside(event) -> bool:
     return event.kind in FAULTS | ACTIONS or event.kind == "node-resumed" or event.by == "you"
 
 
-def _moments_with(words: tuple[str, ...], run: Run) -> list[Follower]:
+def moments_with(words: tuple[str, ...], run: Run) -> list[Follower]:
     """Gives the run just before some interventions and at its end, if it shows such a word."""
     ticks = {event.at - 1 for event in run.events if _comes_from_outside(event)}
     ticks |= {onset.tick - 1 for onset in run.world.effective.values()}
@@ -228,7 +254,7 @@ def _moments_with(words: tuple[str, ...], run: Run) -> list[Follower]:
 
 def waits_that_end_by_themselves(run: Run, counts: Counter) -> Iterator[str]:
     """Continues without interventions. After Waiting or Stuck, all must never be well again."""
-    for future in _moments_with(WAITS, run):
+    for future in moments_with(WAITS, run):
         if "random" in future.world.traitors.values():  # it may begin to help at any time
             continue
         pause_ends = [end - 1 for end in future.world.paused.values()]
@@ -247,7 +273,7 @@ def waits_that_end_by_themselves(run: Run, counts: Counter) -> Iterator[str]:
 
 def losses_that_return(run: Run, counts: Counter) -> Iterator[str]:
     """Continues with repairs in several orders. After Lost, all must not end well."""
-    for moment in _moments_with(("Lost",), run):
+    for moment in moments_with(("Lost",), run):
         verdict = next(shown for shown in reversed(moment.shown) if shown.word == "Lost")
         counts["losses"] += 1
         for first_steps in _first_steps(moment):
@@ -280,7 +306,7 @@ def _first_steps(moment: Follower) -> Iterator[list[str]]:
 
 def stuck_runs_that_a_repair_helps(run: Run, counts: Counter) -> Iterator[str]:
     """Continues with all repairs. After Stuck, all must not end well."""
-    for moment in _moments_with(("Stuck",), run):
+    for moment in moments_with(("Stuck",), run):
         verdict, repairs = moment.shown[-1], _repairs(run.scenario.protocol, moment.world)
         if verdict.word == "Stuck" and repairs:
             counts["stuck"] += 1
