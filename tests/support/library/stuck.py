@@ -72,8 +72,8 @@ def false_claims(run: Run, counts: Counter) -> Iterator[str]:
     for moment, said in moments:
         ahead = moment.fork().go_to(said.at + FUTURE_TICKS)
         found = _progress(ahead.scenario, said.at, counts)
-        # Beside a twin, the situation predicts nothing while the nodes work on a new request.
-        if not (found or (ahead.world.twins and ahead.words[-1].word == "Stuck")):
+        # Beside a twin, the situation also leaves out problems that last, such as the twin's own.
+        if not (found or ahead.world.twins):
             found = _withdrawal(ahead, said.at)
         if found:
             yield f"{ahead.link(ahead.now)}\n  {said}\n  {found}"
