@@ -65,6 +65,10 @@ FINDINGS = (
         "&do=request:4:elect@21&do=twin:5:2,3,4/1@21"
     ),
     (
+        "chain-replication/?n=2&rejoin=1&mutation=hands-on-once&until=8"
+        "&do=request:c1:update:value=a@4&do=traitor:s2:invented_answer@1"
+    ),
+    (
         "casper-ffg/?n=4&epoch_ticks=3&endless=1&seed=986&net=2-6&until=50"
         "&do=delay:v2~v0.Vote.2:5&do=heal@5&do=hold:v0,v2,v3/v1@2"
     ),

@@ -21,7 +21,7 @@ from .._shared.storage.invented_updates import invented_update
 from .._shared.texts.verb_agreement import with_verb
 from .display import result_of
 from .narration import awaited_in_words
-from .rules import MASTER, Client, Master, Reply, Server, State, Update
+from .rules import MASTER, Client, Forward, Master, Reply, Server, State, Update
 
 if TYPE_CHECKING:
     from . import ChainReplication
@@ -105,6 +105,7 @@ def _never_resent(
     if not protocol.mutated("hands-on-once"):
         return None
     on_the_way = {(one.receiver, one.message.entry) for one in view.in_flight(Update)}
+    on_the_way |= {(one.receiver, one.message.entry) for one in view.in_flight(Forward)}
     for one, after in pairwise(chain):
         for entry in one.sent if after.chain and not view.in_flight(State) else ():
             if entry not in after.history and (after.id, entry) not in on_the_way:

@@ -138,7 +138,8 @@ def _progress(scenario: Scenario, tick: int, counts: Counter) -> str:
     if then.pending and then.pending <= {dict(one.more)["property"] for one in reached}:
         return f"These properties are reached: {sorted(then.pending)}"
     # If something else stays unfinished, Stuck may name that, and a short wait is a bystander's.
-    has_other_subject = last[-1].pending or simulation.live.world.down
+    world = simulation.live.world
+    has_other_subject = last[-1].pending or world.down or world.twins
     waiting = then.waiting & soon.waiting if has_other_subject else then.waiting
     if waiting and not any(waiting & one.waiting for one in last):
         return f"These nodes stop waiting: {sorted(waiting)}"
@@ -146,9 +147,9 @@ def _progress(scenario: Scenario, tick: int, counts: Counter) -> str:
 
 
 def _withdrawal(follower: Follower, tick: int) -> str:
-    """The situation must not take the word back either, except for a harm, or because it cannot
-    know what the messages would do that a partition holds back."""
-    milder = ("",) if follower.world.held else ("", "Waiting")
+    """The situation must not take the word back either, except for a harm, or for a wait that a
+    partition causes beside it."""
+    milder = ("",) if follower.world.held or follower.world.cut else ("", "Waiting")
     later = (shown for shown in follower.words if shown.at > tick)
     return next((str(shown) for shown in later if shown.word in milder), "")
 
