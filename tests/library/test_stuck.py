@@ -69,6 +69,14 @@ FINDINGS = (
         "&do=request:c1:update:value=a@4&do=traitor:s2:invented_answer@1"
     ),
     (
+        "bully/?n=5&t_ok=3&t_coord=6&tell_all=0&checks=1&newcomers=2&seed=98&net=3&until=50"
+        "&do=crash:4@47&do=traitor:5:claims_leadership@46"
+    ),
+    (
+        "streamlet/?n=4&epoch_ticks=4&endless=1&seed=736&until=61&do=pause:v0@2-22"
+        "&do=pause:v3@3-23&do=traitor:v3:silent@4&do=twin:v0:v1/v2,v3@29"
+    ),
+    (
         "casper-ffg/?n=4&epoch_ticks=3&endless=1&seed=986&net=2-6&until=50"
         "&do=delay:v2~v0.Vote.2:5&do=heal@5&do=hold:v0,v2,v3/v1@2"
     ),

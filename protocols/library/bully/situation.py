@@ -145,8 +145,9 @@ def _missing_announcement(view: NetworkView, running: list[Peer]) -> str | Probl
         return None
     get = nodes_with_verb(waiting, "gets", "get")
     said = f"{get} an Ok but no announcement from {running[-1].title}, so the election restarts."
-    # If an Ok is lost or late by chance, the node wins its election.
-    return said if view.is_random else Problem("Stuck", said, kind="unannounced")
+    # If an Ok is lost or late, the node wins its election.
+    may_miss_ok = view.is_random or 2 * view.delays[1] > running[-1].protocol.t_ok
+    return said if may_miss_ok else Problem("Stuck", said, kind="unannounced")
 
 
 def _apart(protocol: Bully, view: NetworkView, running: list[Peer]) -> list[Peer]:

@@ -215,7 +215,7 @@ class SituationReader:
         resumed = shallow_copy(self)
         resumed._moments = self._moments.resumed()
         view = resumed._moments.moment()
-        if not view.idle and (self._declared is None or self._moments.past.twins):
+        if not view.idle and (self._declared is None or resumed._moments.twin_views()):
             return None  # a trial of a run that goes on costs too much for each step
         with muted(type(self._protocol)):
             resumed._state(view)  # the run reports a mistake if it gets there

@@ -150,7 +150,9 @@ def _withdrawal(follower: Follower, tick: int) -> str:
     """The situation must not take the word back either, except for a harm, or for a wait that a
     partition causes beside it."""
     milder = ("",) if follower.world.held or follower.world.cut else ("", "Waiting")
-    later = (shown for shown in follower.words if shown.at > tick)
+    # Within the tick of a violation, its sentence comes before the word Broken.
+    broken = {shown.at for shown in follower.words if shown.word == "Broken"}
+    later = (shown for shown in follower.words if shown.at > tick and shown.at not in broken)
     return next((str(shown) for shown in later if shown.word in milder), "")
 
 
