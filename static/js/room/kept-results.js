@@ -7,7 +7,7 @@ import { request } from "../connection/request.js";
 /** @typedef {TeacherKey & {creator: boolean, title: string, created: number, until: number}} KeptResults
  *   times in seconds since 1970 */
 
-/** They take under 10 kB. The shipped nginx passes 16 kB, and a browser keeps up to 1,000 keys. */
+/** They take under 10 kB, which any proxy passes, while a browser keeps up to 1,000 keys. */
 const KEYS_PER_REQUEST = 100;
 
 /** @param {string} action @param {object} body */

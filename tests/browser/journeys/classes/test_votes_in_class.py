@@ -224,7 +224,7 @@ def test_a_teacher_gives_a_prepared_lesson_from_the_lobby_to_the_results(
     # nginx refuses the next lesson by itself, and the page still names the limit.
     teacher.locator('[data-key="lesson"]').click()
     chooser = teacher.get_by_label("Tour file")
-    chooser.set_input_files(markdown("word " * 40_000))
+    chooser.set_input_files(markdown("word " * 80_000))
     expect(teacher.get_by_text(TOO_LONG)).to_be_visible()
     confirm(teacher, "Close")
     expect(chooser).to_be_visible()
