@@ -212,6 +212,9 @@ def test_after_a_restore_no_vote_counts_for_another_question(site: Site, profile
     ask(lesson, "NEW question", "new A", "new B")
     is_online = True
     expect(option(phone, "new B")).not_to_be_checked(timeout=30_000)
+    teacher.get_by_role("button", name="Reveal", exact=True).click()
+    confirm(teacher, "Reveal the answer")
+    expect(teacher.locator("body")).to_have_attribute("data-question", "reveal")
     lesson.desk()
     assert saved_votes(teacher) == {"new A": "0", "new B": "0"}
 
