@@ -77,6 +77,11 @@ FINDINGS = (
         "&do=pause:v3@3-23&do=traitor:v3:silent@4&do=twin:v0:v1/v2,v3@29"
     ),
     (
+        "maekawa/?k=3&cs=3&seed=24&net=2-5&loss=0.05&until=49&do=drop:3~6.Release"
+        "&do=request:1:want@0&do=request:2:want@1&do=request:3:want@21&do=request:3:want@49"
+        "&do=traitor:2:double_grant@22&do=traitor:6:double_grant@48"
+    ),
+    (
         "casper-ffg/?n=4&epoch_ticks=3&endless=1&seed=986&net=2-6&until=50"
         "&do=delay:v2~v0.Vote.2:5&do=heal@5&do=hold:v0,v2,v3/v1@2"
     ),

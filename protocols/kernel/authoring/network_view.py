@@ -57,6 +57,8 @@ class Traffic(typing.Protocol):
     @property
     def is_random(self) -> bool: ...
     @property
+    def lying(self) -> frozenset[str | None]: ...
+    @property
     def former_liars(self) -> frozenset[str | None]: ...
     @property
     def flights(self) -> Mapping[str | None, Any]: ...
@@ -112,6 +114,10 @@ class NetworkView(View):
     def liars(self) -> frozenset[str]:
         """The ids of the traitors, without those that have stopped lying."""
         return self.traitors - self._traffic.former_liars
+
+    def may_lie(self, node: Named) -> bool:
+        """Whether the node lies when it can. Before its first named lie, it is not in `liars`."""
+        return _id(node) in self._traffic.lying
 
     def reaches(self, sender: Named, receiver: Named) -> bool:
         """Whether neither node is down or paused, and no partition stops a message from the first

@@ -25,6 +25,8 @@ def _lock_that_never_comes(view: NetworkView, me: Peer) -> str:
     for node in me.quorum:
         if node in me.locks or is_on_its_way(view, Locked, node, me.id):
             continue
+        if view.may_lie(node) and is_on_its_way(view, Request, me.id, node):
+            continue  # it may grant its lock a second time
         owner = view.get(node, Peer)
         if cause := _unknown_request(view, me, owner) or _lock_without_holder(view, owner):
             return cause

@@ -47,7 +47,7 @@ class Traffic:
         self._is_loss_read = False
         self._dropped: dict[tuple[Any, ...], Sent[Any]] = {}
         self._lies: dict[tuple[Any, ...], tuple[str | None, SentLie[Any]]] = {}  # with names
-        self._lying = frozenset[str | None]()
+        self.lying = frozenset[str | None]()  # also before their first lie
         self.former_liars = frozenset[str | None]()  # traitors that have stopped lying
         self._random_liars = frozenset[str | None]()
         self._has_lost_at_random = False
@@ -139,9 +139,9 @@ class Traffic:
                 lies = strategy != person.__name__
                 self._random_liars -= {event.node}
                 self._random_liars |= {event.node} if strategy == random.__name__ else set()
-                have_lied = self.former_liars | self._lying
-                self._lying = self._lying | {event.node} if lies else self._lying - {event.node}
-                self.former_liars = have_lied - self._lying
+                have_lied = self.former_liars | self.lying
+                self.lying = self.lying | {event.node} if lies else self.lying - {event.node}
+                self.former_liars = have_lied - self.lying
             case "node-crashed":
                 self.timers = {key: one for key, one in self.timers.items() if key[0] != event.node}
             case "network-cut":
@@ -185,7 +185,7 @@ class Traffic:
         """The latest named lie of this class on each channel."""
         for _, sent in self._lies.values():
             if isinstance(sent.message, kind):
-                yield sent._replace(goes_on=sent.sender in self._lying)
+                yield sent._replace(goes_on=sent.sender in self.lying)
 
     def timers_of(self, node: str) -> Iterable[str]:
         """The names of the node's timers that are set."""

@@ -100,7 +100,7 @@ class _DeliveryTrial:
         self._view, self._real = view, view._traffic
         self.blocked = frozenset() if is_healed else self._real.blocked
         self.delays, self.is_random = self._real.delays, self._real.is_random
-        self.former_liars = self._real.former_liars
+        self.lying, self.former_liars = self._real.lying, self._real.former_liars
         self.is_outdated = True
         self._was_idle = False
         self._kinds_read: tuple[type[Message], ...] = ()
