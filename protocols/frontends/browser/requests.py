@@ -79,7 +79,8 @@ def _failure(error: BaseException) -> Reply:
         return {"stopped": "memory"}
     if isinstance(error, errors.Refused):
         if not isinstance(error.__cause__, errors.ProtocolMistake):
-            refusal: Reply = {"code": error.code, "sentence": error.sentence, "hint": error.hint}
+            told = error.of_action()
+            refusal: Reply = {"code": told.code, "sentence": told.sentence, "hint": told.hint}
             if isinstance(error, errors.LinkFull):
                 refusal["full"] = True
             return {"refusal": refusal}

@@ -62,3 +62,8 @@ def test_the_time_in_which_a_file_waits_for_other_code_to_load_it_is_no_loop(wat
     files = {"library/lock.py": f"from {__name__} import pass_time\npass_time()\n1 / 0\n"}
     mistake = reply_to("load", main="library/lock.py", files=files)["mistake"]
     assert "ZeroDivisionError" in mistake["sentence"]
+
+
+def test_a_refused_action_is_told_in_plain_words():
+    refusal = reply_to("svg", scenario="raft/?n=3&do=crash:s5@18")["refusal"]
+    assert refusal["sentence"] == "This change is not possible: the run has no such node."

@@ -393,4 +393,5 @@ def refused(command_id: str, why: errors.Refused) -> str:
     """A refusal of the command with this id."""
     metrics.REFUSALS.labels(why.code).inc()
     full = isinstance(why, errors.LinkFull) or UNSET
-    return write(refusal=Refusal(command_id, why.code, why.sentence, why.hint, full))
+    told = why.of_action()
+    return write(refusal=Refusal(command_id, told.code, told.sentence, told.hint, full))

@@ -70,6 +70,8 @@ async def test_a_viewer_sees_the_hosts_faults_of_disks_and_clocks(site: Site):
     async with people(host, viewer):
         for fault in faults:
             assert "refusal" not in await host.do(add=fault)
+        refusal = (await host.do(add="crash:s9@18"))["refusal"]
+        assert refusal["sentence"] == "This change is not possible: the run has no such node."
         await viewer.until(lambda: all(fault in viewer.state.scenario for fault in faults))
         await viewer.shown()
     assert viewer.run.events == wire_events(whole("&do=".join([start, *faults])))
