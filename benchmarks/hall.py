@@ -44,11 +44,19 @@ SERVERS: dict[str, Start] = {
 class Student(FastViewer):
     """Has one command on its way at a time."""
 
+    answer: asyncio.Future[dict[str, Any]] | None = None
+
     def command(self, **what: Any) -> asyncio.Future[dict[str, Any]]:
+        assert not self.lost, self.refused
         self.sent = {"id": "c", **what}
         self.answer = asyncio.get_running_loop().create_future()
         self.say(self.sent)
         return self.answer
+
+    def connection_lost(self, error: Exception | None) -> None:
+        super().connection_lost(error)
+        if self.answer and not self.answer.done():
+            self.answer.set_exception(ConnectionError(f"a student was sent away: {self.refused}"))
 
     def hear(self, frame: bytes, now: float) -> None:
         if b'"Busy"' in frame and frame.startswith(b'{"refusal":{"id":"c"'):
@@ -93,17 +101,15 @@ class Trial(NamedTuple):
 
 
 @asynccontextmanager
-async def filled(servers: AbstractContextManager[School]) -> AsyncIterator[Hall]:
-    with servers as school:
-        room = await new_room(school.urls[0], "two-phase-commit/?")
-        teacher = Person(school.urls[:1], room["code"], secret=room["host"])
-        async with people(teacher):
-            secret = teacher.welcome["projector"]
-            projector = Projector(school.urls[-1:], room["code"], secret=secret)
-            async with people(projector):
-                students = await join_viewers(school.urls, room["code"], STUDENTS, 10, Student)
-                yield Hall(school, teacher, projector, students)
-                await leave(students)
+async def filled(school: School) -> AsyncIterator[Hall]:
+    room = await new_room(school.urls[0], "two-phase-commit/?")
+    teacher = Person(school.urls[:1], room["code"], secret=room["host"])
+    async with people(teacher):
+        projector = Projector(school.urls[-1:], room["code"], secret=teacher.welcome["projector"])
+        async with people(projector):
+            students = await join_viewers(school.urls, room["code"], STUDENTS, 10, Student)
+            yield Hall(school, teacher, projector, students)
+            await leave(students)
 
 
 async def trial(hall: Hall, seed: int, *, reveals_at_once: bool) -> Trial:
@@ -141,9 +147,10 @@ async def trial(hall: Hall, seed: int, *, reveals_at_once: bool) -> Trial:
 
 
 async def revealed_at_once(name: str, start: Start) -> list[Measure]:
-    async with filled(start()) as hall:
-        trials = [await trial(hall, seed, reveals_at_once=True) for seed in range(TRIALS)]
-        complaints = hall.school.complaints
+    with start() as school:
+        async with filled(school) as hall:
+            trials = [await trial(hall, seed, reveals_at_once=True) for seed in range(TRIALS)]
+        complaints = school.complaints
     complete = sum(one.counted == STUDENTS for one in trials)
     agreeing, slowest = sum(one.agrees for one in trials), max(one.full_count_s for one in trials)
     return [
@@ -156,7 +163,9 @@ async def revealed_at_once(name: str, start: Start) -> list[Measure]:
 
 async def beside_baseline(name: str, start: Start) -> list[Measure]:
     async with AsyncExitStack() as stack:
-        halls = [await stack.enter_async_context(filled(start(root=one))) for one in checkouts()]
+        # A start blocks this process, so students who had joined would miss their pings.
+        schools = [stack.enter_context(start(root=one)) for one in checkouts()]
+        halls = [await stack.enter_async_context(filled(one)) for one in schools]
         turns = [
             [await trial(hall, seed, reveals_at_once=False) for hall in halls]
             for seed in range(TRIALS)
