@@ -7,7 +7,7 @@ import { isEmbedded, recallInTab, rememberInTab } from "./dom.js";
 const ASKED = "parley.asked-for-persistent-storage";
 
 /** Why a page offers a file or a link while the storage is not persistent. */
-export const MAY_BE_DELETED = "A browser may delete what a site has stored, Safari after a week without a visit.";
+export const MAY_BE_DELETED = "A browser may delete stored data. Safari does so after a week without a visit.";
 
 /** Call this when a person's work is saved. It asks once in each tab, so that Firefox does not repeat its question.
  * It returns nothing, because that question may stay unanswered. */
