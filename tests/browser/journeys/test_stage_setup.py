@@ -50,7 +50,7 @@ def test_a_student_repairs_a_garbled_link_in_the_parameter_form(person, watch, a
     # With three generals the dropped order has no receiver. Undo brings both back.
     stage.after(lambda: enter(page, "#p-n", "3"))
     assert stage.changes() == []
-    expect(page.locator("#parameters")).to_contain_text("drop:0~3.Order")
+    expect(page.locator("#parameters")).to_contain_text("1 earlier change was left out")
     stage.after(page.locator("#undo").click)
     expect(generals).to_have_value("5")
     assert stage.changes() == ["drop:0~3.Order"]
