@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import Final, NamedTuple
 
 from protocols import Scenario, errors, link_text, parse
-from protocols.kernel.common.wording import quantity
 
 ATTEMPTS_MAX: Final = 64
 """Readings of one link, each a few milliseconds at most: a hostile link must not cost seconds."""
@@ -52,7 +51,7 @@ def with_fitting(scenario: Scenario, interventions: list[str]) -> tuple[Scenario
         return changed, problem
     first = next(iter(refusals.values()))
     dropped = [*refusals, *(problem.dropped if problem else ())]
-    count = quantity(len(dropped), "earlier change was", "earlier changes were")
+    count = f"{len(dropped)} earlier {'change was' if len(dropped) == 1 else 'changes were'}"
     because = f", because {first.reason}" if first.reason else ""
     return changed, Problem(first.code, f"{count} left out{because}.", first.advice, dropped)
 

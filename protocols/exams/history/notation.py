@@ -124,8 +124,8 @@ def read_history(text: str) -> History:
     respelled = tuple(meant[one] for one in operations)
     as_written = tuple(operations) if respelled != tuple(operations) else ()
     unstated = reader.unstated(keys)
-    indexes = {id(one): index for index, one in enumerate(chain(*programs))}
-    last_on_line = {one.place.line: indexes[id(one)] for one in written}
+    indexes = {one: index for index, one in enumerate(chain(*programs))}
+    last_on_line = {one.place.line: indexes[one] for one in written}
     return History(
         clients, respelled, initial, column_times, tuple(doubts), unstated, as_written, last_on_line
     )

@@ -6,8 +6,8 @@ from math import ceil
 from typing import Final
 
 from protocols.exams.diagram.shapes import Figure, FigureMessage
-from protocols.kernel import listed
 from protocols.kernel.common.errors import Malformed
+from protocols.kernel.common.wording import listed
 from protocols.pictures.drawn.drawn_shapes import draw_events, draw_lifelines, grid_of
 from protocols.pictures.options import PictureOptions, sender_notes, site_name
 from protocols.pictures.svg_document import svg_document

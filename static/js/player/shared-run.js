@@ -205,7 +205,7 @@ export function offerToKeep({ hasTitle, steps }) {
     : `${steps} of the link’s steps`;
   return {
     sentence: `The run has changed, and goes on without ${lost}.`,
-    label: `Keep ${Number(hasTitle) + steps > 1 ? "them" : "it"} as mine`,
+    label: Number(hasTitle) + steps > 1 ? "Keep them as mine" : "Keep it as mine",
   };
 }
 
