@@ -92,7 +92,7 @@ def test_a_class_follows_raft_through_a_killed_worker_and_a_question(
     expect(phone.scrubber).to_have_attribute("max", host.scrubber.input_value())
     expect(host.page.locator(".question-count")).to_contain_text("1 of 1")
     host.page.locator('#question [data-key="reveal"]').click()
-    host.page.locator('#question [data-key="done"]').click()
+    host.page.locator('#question [data-key="done"]', has_text="Done").click()
     host.page.locator("#play").click()
     play_on(phone)
     expect(screen.page.locator(RINGS).first).to_be_visible()
