@@ -185,5 +185,5 @@ def test_share_follows_an_account_that_comes_late(page: Page):
 
 def test_a_problem_that_only_a_setting_causes_has_its_rows_in_sight(person: Callable[..., Page]):
     page = person(viewport={"width": 1366, "height": 768})
-    page.goto("/streamlet/?n=4&epoch_ticks=4&endless=1&net=3&seed=2&live=1&until=130#e=9999")
+    page.goto("/maekawa/?seed=1&loss=0.4&live=1&until=40&do=request:1:want@0#e=9999")
     expect(page.locator("#account").get_by_text("Stuck since")).to_be_in_viewport(ratio=1)
