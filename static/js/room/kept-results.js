@@ -7,9 +7,6 @@ import { request } from "../connection/request.js";
 /** @typedef {TeacherKey & {creator: boolean, title: string, created: number, until: number}} KeptResults
  *   times in seconds since 1970 */
 
-/** They take under 10 kB, which any proxy passes, while a browser keeps up to 1,000 keys. */
-const KEYS_PER_REQUEST = 100;
-
 /** @param {string} action @param {object} body */
 const post = async (action, body) =>
   (await request(`/room/results/${action}`, { method: "POST", body: JSON.stringify(body) })).json();
@@ -20,20 +17,11 @@ const bare = ({ code, secret }) => ({ code, secret });
 /** Those that this browser's secrets open, the newest first. @returns {Promise<KeptResults[]>} */
 export async function listKeptResults() {
   const keys = teacherKeys();
-  /** @type {{kept: (KeptResults & {expired: number})[], open: string[], seconds: number}[]} */
-  const answers = [];
-  for (let start = 0; start < keys.length; start += KEYS_PER_REQUEST) {
-    answers.push(await post("list", keys.slice(start, start + KEYS_PER_REQUEST).map(bare)));
-  }
-  if (answers.length === 0) return [];
-  const { seconds } = answers[0];
-  const kept = answers.flatMap((one) => one.kept);
-  forgetOldTeacherKeys([...answers.flatMap((one) => one.open), ...kept.map(({ code }) => code)], seconds * 1000);
-  // Two requests may each have a key of one class. The creator's key comes last, so the map keeps it.
-  const byCode = new Map(kept.sort((a, b) => Number(a.creator) - Number(b.creator)).map((one) => [one.code, one]));
-  return [...byCode.values()]
-    .sort((a, b) => b.created - a.created)
-    .map((one) => ({ ...one, until: one.expired + seconds }));
+  if (keys.length === 0) return [];
+  /** @type {{kept: (KeptResults & {expired: number})[], open: string[], seconds: number}} */
+  const { kept, open, seconds } = await post("list", keys.map(bare));
+  forgetOldTeacherKeys([...open, ...kept.map(({ code }) => code)], seconds * 1000);
+  return kept.map((one) => ({ ...one, until: one.expired + seconds }));
 }
 
 /** Whether this browser, or the secret in the link's fragment, opens results of this class.
