@@ -172,7 +172,7 @@ def _link_known_to(room: int, number: int) -> Kind | None:
     if place is None or place.seat.creator:
         return None
     if place.seat.kind == "viewer":
-        return "screen" if number in _heirs(room) else None
+        return "screen" if number in _promoted_seats(room) else None
     return "screen" if place.seat.kind == "screen" else "cohost"
 
 
@@ -187,7 +187,7 @@ def _removals(room: int) -> list[tuple[int, dict[str, Any]]]:
     return [(at, json.loads(body)) for at, body in rows.values_list("revision", "body")]
 
 
-def _heirs(room: int) -> set[int]:
+def _promoted_seats(room: int) -> set[int]:
     """The seats that were ever made host."""
     bodies = Change.objects.filter(room_id=room, kind="handover").values_list("body", flat=True)
     return {json.loads(body)["seat"] for body in bodies}
@@ -321,10 +321,10 @@ def people_of(room: int, state: RoomState) -> list[RoomPerson]:
     """All seats that were not removed, with their names and roles."""
     columns = ("number", "name", "kind", "since")
     rows = Seat.objects.filter(room_id=room).order_by("number").values_list(*columns)
-    heirs = _heirs(room)
+    promoted = _promoted_seats(room)
     return [
         RoomPerson(
-            number, name, state.kind_of(Seated(number, cast(Kind, kind), since)), number in heirs
+            number, name, state.kind_of(Seated(number, cast(Kind, kind), since)), number in promoted
         )
         for number, name, kind, since in rows
         if number not in state.removed
